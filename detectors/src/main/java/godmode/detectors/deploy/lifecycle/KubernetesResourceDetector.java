@@ -27,7 +27,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** States the resources of manifests, overlays and charts, and of the tools that apply them. */
+/**
+ * States the resources of manifests, overlays and charts, and of the tools that apply them. A
+ * resource is an object that lasts from one deployment to the next, so that two revisions can be
+ * compared for the loss of data.
+ *
+ * <p>A unit is a set of objects that are deployed together, and its applier is the tool that does
+ * so, such as Flux or Helm. {@code Claims} is about volume claims, and {@code Declared} is an
+ * object with its unit.
+ */
 @AutoService(Detector.class)
 public final class KubernetesResourceDetector implements Detector {
   @Override
@@ -46,6 +54,7 @@ public final class KubernetesResourceDetector implements Detector {
       ManifestStores stores = new ManifestStores(objects, repository, catalog);
       for (KubernetesObject object : objects.objects()) {
         Declared declared = new Declared(object, objects);
+        // This is empty for a job, and for an object that runs no containers.
         Optional<Pods> pods = stores.pods(object);
         pods.ifPresent(
             it ->
@@ -65,6 +74,8 @@ public final class KubernetesResourceDetector implements Detector {
         }
       }
       boolean areAllChartsDescribed = true;
+      // "Absent" charts are installed from outside the repository. The catalog may describe their
+      // storage, and that of their subcharts, which are called parts.
       for (ExternalChart chart : objects.absent()) {
         Optional<ChartResources> described = ChartResources.of(chart, objects, appliers, catalog);
         described.ifPresent(it -> state(it.component(), it.resources(claims), unitSink));
@@ -76,6 +87,8 @@ public final class KubernetesResourceDetector implements Detector {
           partResources.ifPresent(it -> state(it.component(), it.resources(claims), unitSink));
           partResources.ifPresent(it -> describedParts.add(part.key()));
         }
+        // For a chart that the catalog does not describe, its values about storage are compared
+        // instead.
         if (described.isEmpty()) {
           Resource values = ChartStorageValues.of(chart, objects, describedParts);
           state(values.label(), List.of(values), unitSink);
@@ -97,11 +110,13 @@ public final class KubernetesResourceDetector implements Detector {
       }
       applierResources.of(objects).forEach((owner, resources) -> state(owner, resources, unitSink));
     }
+    // Such a release is in a Helmfile with "installed: false".
     for (UninstalledRelease release : repository.of(UninstalledRelease.class)) {
       ResourceId id = Declared.id(Appliers.RELEASE, release.namespace(), release.name());
       Resource switchedOff =
           Resource.of(id, release.name(), Resource.Presence.SWITCHED_OFF, release.at());
       String file = release.at().file();
+      // DEFAULT means that the Helmfile names no environment, so its path may tell it.
       Environment environment =
           release.environment().equals(Environment.DEFAULT)
               ? EnvironmentFromPath.environment(file)
@@ -118,6 +133,9 @@ public final class KubernetesResourceDetector implements Detector {
     if (object.kind().equals("Namespace")) {
       return Optional.of(declared.resource());
     }
+    // The object matters only if its kind has immutable fields, and its applier rejects a change of
+    // them. Volume claims are reported with their data, and a Job that is gone cannot refuse
+    // anything.
     if (!ImmutableFields.describes(object)
         || object.kind().equals(Claims.KIND)
         || claims.onImmutableChange(declared) != Behavior.REJECT
@@ -126,6 +144,8 @@ public final class KubernetesResourceDetector implements Detector {
     }
     List<Field> fields =
         ImmutableFields.of(object, Behavior.REJECT, claims.classes(declared.objects()));
+    // Hidden inputs are things that affect the object and that the files do not show. An overlay
+    // that renames the object also rewrites the references in it.
     HiddenInputs hiddenInputs = claims.hiddenInputs(declared.objects());
     if (!object.name().equals(object.deployedName())) {
       hiddenInputs.add("the references that Kustomize renames");
@@ -139,6 +159,8 @@ public final class KubernetesResourceDetector implements Detector {
    */
   private static boolean staysInCluster(Declared job, Appliers appliers) {
     ConfigNode root = job.object().root();
+    // A Job with a time to live is deleted, and one with generateName gets a new name each time.
+    // Without a known applier, a script deploys it.
     return root.get("spec.ttlSecondsAfterFinished").isEmpty()
         && root.get("metadata.name").isPresent()
         && appliers

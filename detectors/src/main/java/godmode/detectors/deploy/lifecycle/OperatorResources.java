@@ -17,7 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The claims that an operator creates for a resource. They are named after it. */
+/**
+ * The volume claims that an operator creates for a custom resource. They are named after it. A fate
+ * is what becomes of the data when something is deleted, and hidden inputs are things that decide
+ * about the storage and that the files do not show.
+ */
 final class OperatorResources {
   private static final List<String> MOVE_DATA =
       List.of(
@@ -29,8 +33,10 @@ final class OperatorResources {
 
   static List<Resource> of(Declared resource, Operated cluster, Claims claims) {
     HiddenInputs hiddenInputs = claims.hiddenInputs(resource.objects());
+    // A name with an unresolved expression is noted as a hidden input.
     hiddenInputs.name(resource.object().deployedName());
-    // An unresolved part of the resource may hide its storage.
+    // An unresolved part of the resource may hide its storage, if no group of pods with claims was
+    // found.
     if (CanonicalValues.isUnknown(resource.object().root()) && cluster.groups().isEmpty()) {
       hiddenInputs.add("storage");
     }
@@ -38,14 +44,14 @@ final class OperatorResources {
     if (cluster.groups().isEmpty()) {
       return List.of(operatorResource);
     }
-    Fate withoutClaim =
+    Fate fateIfClaimIsDeleted =
         claims.classes(resource.objects()).fateOfClass(cluster.groups().get(0).storageClass());
     Resource storage =
         claims.holdingData(
             storage(resource.object()),
             resource,
-            fate(cluster.deletesClaims(), resource.object().at(), withoutClaim),
-            withoutClaim);
+            fate(cluster.deletesClaims(), resource.object().at(), fateIfClaimIsDeleted),
+            fateIfClaimIsDeleted);
     return List.of(
         operatorResource, storage.with(fields(cluster)).prefilled(cluster.isPrefilled()));
   }
@@ -62,14 +68,20 @@ final class OperatorResources {
         resource.at());
   }
 
-  /** What becomes of the data when the resource is deleted. */
+  /**
+   * What becomes of the data when the resource is deleted.
+   *
+   * @param deletesClaims whether the operator then deletes the claims; empty if that is unknown
+   * @param withoutClaim what becomes of the data when its claim is deleted
+   */
   static Fate fate(Optional<Boolean> deletesClaims, SourceLocation location, Fate withoutClaim) {
     if (withoutClaim.outcome() == Outcome.KEPT || !deletesClaims.orElse(true)) {
       return Claims.KEPT;
     }
     return deletesClaims.isEmpty()
         ? Fate.of(Outcome.UNKNOWN, "it is not known whether the operator keeps the claims")
-        : Applier.after("the operator deletes the claims", true, location, withoutClaim);
+        : Applier.after(
+            "the operator deletes the claims", /* isCertain= */ true, location, withoutClaim);
   }
 
   private static List<Field> fields(Operated cluster) {
@@ -99,6 +111,7 @@ final class OperatorResources {
   }
 
   private static FieldRule refusal(Trigger trigger, String because) {
-    return new FieldRule(Behavior.REJECT, trigger, false, because, MOVE_DATA);
+    return new FieldRule(
+        Behavior.REJECT, trigger, /* isKeptWhenUnset= */ false, because, MOVE_DATA);
   }
 }

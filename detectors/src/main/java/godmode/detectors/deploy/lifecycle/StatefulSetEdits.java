@@ -20,7 +20,7 @@ final class StatefulSetEdits {
 
   private StatefulSetEdits() {}
 
-  /** Empty for other resources. The steps hold whoever applies the edit. */
+  /** Empty for other resources. The steps of the edits are the same for every deployment tool. */
   static List<PossibleEdit> of(Resource resource) {
     if (!Set.of("StatefulSet", OF_CHART).contains(resource.id().type())) {
       return List.of();
@@ -39,6 +39,7 @@ final class StatefulSetEdits {
             resource.id(),
             new Field(
                 "spec.volumeClaimTemplates[" + templateCount + "]",
+                // "data" is the name of the claim template that the edit would add.
                 FieldValue.of("data"),
                 ImmutableFields.firstRule("claim template", Behavior.REJECT, Trigger.ADDITION),
                 resource.at())),

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The storage classes and volumes of a repository, which decide what a claim leaves behind. */
+/**
+ * The storage classes and persistent volumes of a repository, which decide what becomes of the data
+ * when a volume claim is deleted. That result is called its fate.
+ */
 final class StorageClassIndex {
   private static final String DEFAULT_MARK = "storageclass.kubernetes.io/is-default-class";
   private static final String RETAIN_STEP =
@@ -33,7 +36,10 @@ final class StorageClassIndex {
     }
   }
 
-  /** Those of an environment, and then those that all environments share. */
+  /**
+   * The classes and volumes of an environment, and then those that all environments share because
+   * their files name none (DEFAULT).
+   */
   View in(Environment environment) {
     return views.computeIfAbsent(
         environment,
@@ -53,8 +59,14 @@ final class StorageClassIndex {
   static final class View {
     private final Map<String, KubernetesObject> classesByName = new LinkedHashMap<>();
     private final Map<String, KubernetesObject> volumesByName = new HashMap<>();
+
+    /** The volumes that are reserved for a claim by {@code claimRef}, by the name of that claim. */
     private final Map<String, KubernetesObject> volumesByClaim = new HashMap<>();
+
+    /** The manually created volumes, by the storage class that they name. */
     private final Map<String, KubernetesObject> volumesByClass = new HashMap<>();
+
+    /** The name of the one class that is marked as the default. */
     private final Optional<String> defaultName;
 
     private View(List<KubernetesObject> objects) {
@@ -89,7 +101,9 @@ final class StorageClassIndex {
               .isPresent();
     }
 
-    /** Whether a claim gets a volume that exists already, or a copy of other data. */
+    /**
+     * Whether the claim of that name gets a volume that exists already, or a copy of other data.
+     */
     boolean isPrefilled(String name, ConfigNode claim) {
       return volumesByClaim.containsKey(name)
           || claim.text("spec.storageClassName").filter(this::isStatic).isPresent()
@@ -98,6 +112,10 @@ final class StorageClassIndex {
               .anyMatch(value -> !CanonicalValues.of(value).equals(FieldValue.UNSET));
     }
 
+    /**
+     * Whether claims of the class bind to manually created volumes, as those with an empty class
+     * name do.
+     */
     private boolean isStatic(String className) {
       return className.isEmpty() || volumesByClass.containsKey(className);
     }
@@ -118,7 +136,10 @@ final class StorageClassIndex {
           : fateOfClass(claim.get("spec.storageClassName"));
     }
 
-    /** The same for a claim of which only the class is known. */
+    /**
+     * The same for a claim of which only the class is known; {@code written} is the field that
+     * names it, if there is one.
+     */
     Fate fateOfClass(Optional<ConfigNode> written) {
       if (written.filter(CanonicalValues::isUnknown).isPresent()) {
         return Fate.of(Outcome.UNKNOWN, "its storage class is not known");
@@ -130,14 +151,15 @@ final class StorageClassIndex {
       } else if (name.filter(classesByName::containsKey).isPresent()) {
         return ofPolicy(name.map(classesByName::get).orElseThrow(), "reclaimPolicy", "Delete");
       }
-      // People name a class after a policy that differs from the usual one.
+      // An empty name means a manually created volume. People name a class after a policy that
+      // differs from the usual one.
       if (name.filter(it -> it.isEmpty() || it.matches(".*(retain|manual|static).*")).isPresent()) {
         return Fate.of(Outcome.UNKNOWN, "the reclaim policy of its volume is not known");
       }
       return new Fate(
           Outcome.DELETED,
           "most storage classes delete a volume with its claim",
-          false,
+          /* isCertain= */ false,
           List.of(RETAIN_STEP),
           List.of());
     }
@@ -154,7 +176,7 @@ final class StorageClassIndex {
       return new Fate(
           outcome,
           Declared.label(holder) + " has the reclaim policy " + policy,
-          true,
+          /* isCertain= */ true,
           List.of(RETAIN_STEP),
           List.of(written.map(ConfigNode::place).orElse(holder.at())));
     }

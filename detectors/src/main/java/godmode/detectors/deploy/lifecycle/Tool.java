@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * What the tools that apply objects do with them. In each method, {@code toolObject} is the object
- * that configures the tool, and {@code applied} is one that it applies.
+ * that configures the tool, and {@code applied} is one that it applies. A mark is an annotation, or
+ * else a label.
  */
 enum Tool {
   /** A Flux Kustomization. */
@@ -26,6 +27,7 @@ enum Tool {
       String policy = toolObject.root().text("spec.deletionPolicy").orElse("MirrorPrune");
       boolean deletes =
           policy.equals("MirrorPrune") ? isOn(toolObject, "spec.prune") : !policy.equals("Orphan");
+      // A suspended Kustomization deletes nothing.
       return deletes && !isOn(toolObject, "spec.suspend") && !isSparedByFlux(applied);
     }
 
@@ -69,6 +71,7 @@ enum Tool {
 
     @Override
     boolean cascades(KubernetesObject toolObject, KubernetesObject applied) {
+      // Only this finalizer makes Argo CD delete the objects with their Application.
       return Tables.texts(toolObject.root(), "metadata.finalizers").stream()
               .anyMatch(it -> it.startsWith("resources-finalizer.argocd.argoproj.io"))
           && GENERATED.cascades(toolObject, applied);
@@ -113,6 +116,7 @@ enum Tool {
 
     @Override
     boolean cascades(KubernetesObject toolObject, KubernetesObject applied) {
+      // Argo CD also respects Helm's policy to keep a resource.
       return !isKeptByHelm(applied)
           && !hasOption(toolObject, applied, "Delete=false", "Delete=confirm");
     }
@@ -128,6 +132,7 @@ enum Tool {
     }
   },
 
+  /** An Argo CD ApplicationSet, whose applied objects are Applications. */
   APPLICATION_SET {
     @Override
     Optional<String> prunes(KubernetesObject toolObject, KubernetesObject applied) {
@@ -202,8 +207,8 @@ enum Tool {
     return "";
   }
 
-  static boolean isOn(KubernetesObject applied, String path) {
-    return applied.root().get(path).flatMap(ConfigNode::flag).orElse(false);
+  static boolean isOn(KubernetesObject object, String path) {
+    return object.root().get(path).flatMap(ConfigNode::flag).orElse(false);
   }
 
   private static Optional<String> clause(boolean condition, String text) {

@@ -14,6 +14,11 @@ import java.util.stream.Stream;
 
 /** Finds the Kubernetes manifest of a deployed unit, for the details that only Kubernetes has. */
 final class UnitManifests {
+
+  /**
+   * The key is the source of the evidence (kind of file, environment and unit) and the location of
+   * the manifest, which a deployed unit has too.
+   */
   private final Map<List<Object>, KubernetesObject> workloadsBySourceAndLocation = new HashMap<>();
 
   UnitManifests(ParsedRepository repository) {
@@ -33,7 +38,10 @@ final class UnitManifests {
         .findFirst();
   }
 
-  /** Mounts of a unit with sources that other units share: claims instead of the pod's volumes. */
+  /**
+   * Returns the mounts with the name of the claim or host path as their source, in place of the
+   * name of the pod's volume, so that they can be compared with those of other units.
+   */
   List<Mount> shared(DeployedUnit unit, List<Mount> mounts) {
     return of(unit)
         .map(

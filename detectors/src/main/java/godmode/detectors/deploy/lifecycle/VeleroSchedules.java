@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The schedules of Velero, as resources or in the values of its chart. */
+/**
+ * The schedules of Velero, as resources or in the values of its chart. A subject is a workload, an
+ * operator's resource or a chart that may keep data on volume claims.
+ */
 final class VeleroSchedules {
   /** The default of {@code ttl}: https://velero.io/docs/main/disaster-case/ */
   private static final String DEFAULT_RETENTION = "30 days";
@@ -49,6 +52,7 @@ final class VeleroSchedules {
                           new Schedule(object.name(), it, objects.environment(), object.at())));
         }
       }
+      // "Absent" charts are those that are installed from outside the repository.
       objects.absent().stream()
           .filter(it -> it.name().equals("velero"))
           .flatMap(it -> it.value("schedules").stream())
@@ -62,6 +66,7 @@ final class VeleroSchedules {
 
   List<Backup> covering(BackupSubject subject) {
     return schedules.stream()
+        // A schedule reaches its own environment. Files that name no environment go with any.
         .filter(it -> BackupTable.reaches(it.environment(), subject.objects().environment()))
         .flatMap(it -> backup(it, subject).stream())
         .toList();
@@ -84,6 +89,8 @@ final class VeleroSchedules {
       return Optional.empty();
     }
     String scheduleLabel = "the Velero schedule " + schedule.name();
+    // A Schedule is switched off with "paused", and one in the chart's values with "disabled".
+    // BackupTable.at finds only values that are set and not false.
     Optional<ConfigNode> paused =
         BackupTable.at(spec, "paused")
             .or(() -> BackupTable.at(spec, "disabled"))
@@ -108,6 +115,8 @@ final class VeleroSchedules {
     boolean copiesVolumes =
         spec.get("template.snapshotVolumes").flatMap(ConfigNode::flag).orElse(true)
             || BackupTable.at(spec, "template.defaultVolumesToFsBackup").isPresent();
+    // The backup is only possible if volumes may not be copied, if the subject's labels are
+    // unknown, or if it is unknown whether the subject is in one of the listed namespaces.
     if (!copiesVolumes
         || isSelected.isEmpty()
         || !(coversAllNamespaces || subject.hasKnownNamespace())) {
@@ -164,7 +173,10 @@ final class VeleroSchedules {
             .flatMap(VeleroSchedules::excludingLabels));
   }
 
-  /** Empty if the labels of its pods or claims are not known. */
+  /**
+   * Whether the label selectors of a schedule match the subject; empty if the labels of its pods or
+   * claims are not known.
+   */
   private static Optional<Boolean> isSelected(ConfigNode spec, BackupSubject subject) {
     List<ConfigNode> selectors = new ArrayList<>(Tables.items(spec, "template.orLabelSelectors"));
     spec.get("template.labelSelector").filter(ConfigNode::isMapping).ifPresent(selectors::add);

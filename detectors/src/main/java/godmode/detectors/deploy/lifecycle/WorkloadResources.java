@@ -34,7 +34,11 @@ final class WorkloadResources {
 
   private final Declared workload;
   private final KubernetesObject object;
+
+  /** The mounts to which the workload writes data, and whether it runs a store. */
   private final Pods pods;
+
+  /** Makes resources of volume claims, and knows what the deployment tool does with them. */
   private final Claims claims;
 
   /**
@@ -52,9 +56,11 @@ final class WorkloadResources {
 
   List<Resource> resources() {
     hiddenInputs.name(object.deployedName());
-    Behavior behavior = claims.onImmutableChange(workload);
+    Behavior onImmutableChange = claims.onImmutableChange(workload);
+    // For the workload itself, only a rejected change matters; a replacement loses nothing.
     List<Field> workloadFields =
-        immutableFields(behavior == Behavior.REJECT ? behavior : Behavior.IN_PLACE);
+        immutableFields(
+            onImmutableChange == Behavior.REJECT ? onImmutableChange : Behavior.IN_PLACE);
     Map<String, Resource> storageByVolume = new LinkedHashMap<>();
     for (DataMount mount : pods.mounts()) {
       String volume = mount.written().text("name").orElse("");
@@ -68,8 +74,10 @@ final class WorkloadResources {
     List<Resource> resources = new ArrayList<>(storageByVolume.values());
     // Recreating a workload is a restart, unless its claims go with it.
     if (object.kind().equals("StatefulSet") && !resources.isEmpty()) {
-      boolean isDataLost = behavior == Behavior.REPLACE && deletesClaims("whenDeleted");
-      List<Field> fields = immutableFields(isDataLost ? behavior : Behavior.IN_PLACE);
+      boolean isDataLost = onImmutableChange == Behavior.REPLACE && deletesClaims("whenDeleted");
+      List<Field> fields = immutableFields(isDataLost ? onImmutableChange : Behavior.IN_PLACE);
+      // The first storage carries these fields, so that a replacement shows as a loss of its data.
+      // Fields that it already has are not overwritten.
       if (resources.get(0).fields().isEmpty()) {
         resources.set(0, resources.get(0).with(fields));
       }
@@ -136,7 +144,7 @@ final class WorkloadResources {
         new FieldRule(
             Behavior.OVERWRITE,
             Trigger.SWITCH_ON,
-            false,
+            /* isKeptWhenUnset= */ false,
             "its retention policy deletes the claim of each pod that is scaled away",
             List.of(
                 "Apply a change that only sets whenScaled: Retain, and scale down afterwards."));
@@ -157,6 +165,8 @@ final class WorkloadResources {
             replicas ->
                 new Field(
                     "spec.replicas",
+                    // The compared form is "true" for zero replicas, which is the value that the
+                    // trigger SWITCH_ON looks for.
                     FieldValue.of(
                         replicas.written(), String.valueOf(replicas.written().equals("0"))),
                     rule,
@@ -179,6 +189,8 @@ final class WorkloadResources {
               at));
     }
     ConfigNode volume = mount.volume().orElse(mount.written());
+    // The volume is unknown if one of its fields is unresolved, or if it was not found in a
+    // manifest with unresolved parts.
     if (volume.entries().stream().anyMatch(it -> it.value().isUnresolved())
         || (mount.volume().isEmpty() && CanonicalValues.isUnknown(object.root()))) {
       hiddenInputs.add("volume at " + mount.path());
@@ -193,7 +205,7 @@ final class WorkloadResources {
             () ->
                 volume
                     .get("hostPath.path")
-                    .flatMap(path -> folder("hostPath", "", path, " of the node")))
+                    .flatMap(path -> folder("hostPath", /* server= */ "", path, " of the node")))
         .or(
             () ->
                 volume
@@ -234,6 +246,7 @@ final class WorkloadResources {
     Optional<ConfigNode> subPath =
         mount.written().at("subPath").or(() -> mount.written().at("subPathExpr"));
     String folder = subPath.map(hiddenInputs::text).orElse("").replaceFirst("/+$", "");
+    // A mount of a single file, such as app.conf, holds no data folder.
     boolean isFile = RepositoryPath.name(mount.path()).matches(".+\\.\\w+");
     if (pods.isStore() || isFile) {
       return Optional.empty();
@@ -245,7 +258,7 @@ final class WorkloadResources {
             new FieldRule(
                 Behavior.START_EMPTY,
                 Trigger.MODIFICATION,
-                false,
+                /* isKeptWhenUnset= */ false,
                 "its files stay in the former folder",
                 MOVE_FOLDER_STEPS),
             subPath.orElse(mount.written()).place()));

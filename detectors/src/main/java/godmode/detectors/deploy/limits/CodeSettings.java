@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  * Rust and Elixir.
  *
  * @param start the first call that starts the server
+ * @param settings the settings that the code mentions; an empty value is unknown
  */
 record CodeSettings(Optional<SourceLocation> start, List<RawSetting> settings) {
 
@@ -34,6 +35,12 @@ record CodeSettings(Optional<SourceLocation> start, List<RawSetting> settings) {
 
   private static final Pattern COMMENT = Pattern.compile("\\s*+(//|/?\\*|# ).*");
 
+  /**
+   * Searches the files of an application. The program's entry in the catalog gives the pattern of
+   * its start call, the endings of its source files, and the names of its settings.
+   *
+   * @param variables the environment variables, which an assigned value may refer to
+   */
   static CodeSettings of(
       LimitedProgram program, Collection<SourceFile> files, List<RawSetting> variables) {
     Optional<Pattern> startCall = program.hint("code.starts").map(Pattern::compile);
@@ -91,6 +98,7 @@ record CodeSettings(Optional<SourceLocation> start, List<RawSetting> settings) {
         if (!matchesInLine.add(match.group())) {
           continue;
         }
+        // The pattern of a start call has no groups for a key and a value.
         boolean hasValue = match.groupCount() > 1 && match.group(2) != null;
         settings.add(
             new RawSetting(

@@ -16,14 +16,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Collects the options, variables and configuration file of a program that a command starts. */
+/**
+ * Collects the options, variables and configuration file of a program that a command starts. The
+ * hints of a program come from its entry in the catalog, and say where it reads its settings.
+ */
 final class CommandSettings {
   /** A setting is looked for in so many lines from the start of its command. */
   private static final int MAX_COMMAND_LINES = 60;
 
   private final StartCommand command;
   private final LimitedProgram program;
+
+  /** The container or workload that runs the command. */
   private final DeployedUnit unit;
+
+  /** What the repository shows of its image: the Dockerfile and the files in it. */
   private final UnitImage image;
 
   CommandSettings(
@@ -44,6 +51,8 @@ final class CommandSettings {
     Optional<SourceLocation> start =
         program.hint("code.starts").isPresent() ? code.start() : Optional.of(command.at());
     List<RawSetting> settings = new ArrayList<>(options(command.arguments(), command.at()));
+    // A variable such as GUNICORN_CMD_ARGS holds further options; its first definition is the one
+    // in effect.
     command.variables().stream()
         .filter(it -> program.hints("command.options-variable").contains(it.key()))
         .limit(1)
@@ -72,6 +81,7 @@ final class CommandSettings {
         String[] nameAndValue = word.split("=", 2);
         options.add(
             0, option(nameAndValue[0], nameAndValue.length == 2 ? nameAndValue[1] : nextValue, at));
+        // An option without "=" has taken the next word as its value.
         i += nameAndValue.length == 1 && !nextValue.isEmpty() ? 1 : 0;
       } else if (word.matches("\\$[{(]?\\w*(ARGS|OPTS|OPTIONS|FLAGS)\\b.*")) {
         // A variable such as $GUNICORN_ARGS holds further options.
@@ -79,6 +89,7 @@ final class CommandSettings {
             Assignments.evaluated(new RawSetting("", word, at), command.variables());
         options.addAll(
             0,
+            // The value is still an expression if the variable is not set in the repository.
             expandedVariable.isExpression()
                 ? List.of(RawSetting.unread("its options are in a variable", at))
                 : options(ShellWords.ofCommand(expandedVariable.value()), expandedVariable.at()));
@@ -87,6 +98,10 @@ final class CommandSettings {
     return options;
   }
 
+  /**
+   * An option, cited where the unit's settings have it, or else at its line in the command that
+   * begins at {@code start}.
+   */
   private RawSetting option(String name, String value, SourceLocation start) {
     SourceLocation at =
         unit.settings().stream()
@@ -113,6 +128,10 @@ final class CommandSettings {
         .orElse(start);
   }
 
+  /**
+   * The settings in the program's configuration file: the one that an option or an argument names,
+   * or else one that it reads by default.
+   */
   private List<RawSetting> fileSettings(List<RawSetting> options) {
     Optional<String> namedFile =
         options.stream()
@@ -157,6 +176,7 @@ final class CommandSettings {
         unit.files().get().stream()
             .filter(it -> it.name().equals(RepositoryPath.name(path)))
             .toList();
+    // Files are matched by name only, so several matches do not tell which one is meant.
     return mountedFiles.size() == 1 ? Optional.of(mountedFiles.get(0)) : ofImage;
   }
 }

@@ -36,13 +36,17 @@ final class CompiledServers {
     List<Limit> limits = new ArrayList<>();
     for (SourceFile buildFile : buildFiles) {
       for (LimitedProgram program : programs(buildFile)) {
+        // A start command that the catalog describes runs another server, such as Gunicorn.
         if (!unit.product().isKnown()
             && builds(buildFile, program, unit, image)
             && StartCommand.of(unit, image).isEmpty()) {
           CodeSettings code =
-              CodeSettings.of(program, repository.files().below(buildFile.folder()), List.of());
+              CodeSettings.of(
+                  program,
+                  repository.files().below(buildFile.folder()),
+                  /* variables= */ List.of());
           code.start()
-              .map(at -> Section.of(code.settings(), Optional.empty(), at))
+              .map(at -> Section.of(code.settings(), /* version= */ Optional.empty(), at))
               .ifPresent(it -> limits.addAll(program.limits(unit.name(), it)));
         }
       }
@@ -57,6 +61,7 @@ final class CompiledServers {
   private static boolean builds(
       SourceFile buildFile, LimitedProgram program, DeployedUnit unit, UnitImage image) {
     if (image.isInRepository()) {
+      // The folder of the image's module decides; only without one does that of its Dockerfile.
       return image
           .dockerfile()
           .filter(unused -> image.module().isEmpty())
@@ -67,6 +72,8 @@ final class CompiledServers {
     }
     // Project names have underscores where image names have dashes.
     String imageName = RepositoryPath.name(unit.image().repository()).replace('-', '_');
+    // The catalog's pattern "code.project" finds the name of the project in the build file, as
+    // group 1.
     return program
         .hint("code.project")
         .flatMap(

@@ -52,6 +52,7 @@ public final class ContainerLimitsDetector implements Detector {
                               && sidecar.image().equals(container.image()));
           UnitImage image = UnitImage.of(container, isSidecar, repository, catalog);
           limits.addAll(ofTechnology(container, image, group, catalog));
+          // A store runs no application server, so only the limits of its technology apply.
           if (!container.product().isStateful()) {
             limits.addAll(ofCommand(container, image));
             limits.addAll(compiledServers.limits(container, image));
@@ -65,6 +66,10 @@ public final class ContainerLimitsDetector implements Detector {
     }
   }
 
+  /**
+   * The limits of the known product in a container, such as nginx or PostgreSQL. For an image that
+   * is built here, the base image tells the product.
+   */
   private static List<Limit> ofTechnology(
       DeployedUnit unit, UnitImage image, UnitGroup group, TechnologyLookup catalog) {
     String reference =
@@ -78,6 +83,8 @@ public final class ContainerLimitsDetector implements Detector {
     List<Limit> limits = new ArrayList<>();
     for (LimitedProgram program : programs(technology, reference)) {
       Optional<String> version = VersionFromImageTag.of(reference);
+      // For a proxy, the catalog's hint "routes" names the format of its configuration, and each
+      // route has its own settings.
       program
           .hint("routes")
           .map(format -> ProxySections.of(format, unit, image, group, version))
@@ -85,10 +92,13 @@ public final class ContainerLimitsDetector implements Detector {
               () ->
                   List.of(
                       Section.of(settings(program, unit, image), version, unit.defaultsAt())
-                          .towards(target(program, unit, group), "")))
+                          .towards(target(program, unit, group), /* newRoute= */ "")))
           .forEach(section -> limits.addAll(program.limits(unit.name(), section)));
     }
-    // Findings about this limit are older than this detector, and rest on the fact max-connections.
+    // For some stores, another detector reports the connection limit as the fact max-connections,
+    // on which the findings about it rest. So it is not reported again, and neither is the default
+    // for the connections that are reserved out of it. A written reserve is kept, because that fact
+    // does not include it.
     if (ConnectionLimits.of(technology, unit.settings(), unit.at()).isPresent()) {
       limits.removeIf(
           limit ->
@@ -114,6 +124,7 @@ public final class ContainerLimitsDetector implements Detector {
   /** The one unit that the settings of a pooler name; else empty, which means all its targets. */
   private static String target(LimitedProgram program, DeployedUnit unit, UnitGroup group) {
     List<String> hosts =
+        // The catalog's hint "target" is a pattern that finds a host in a setting, as in host=db.
         program.hint("target").map(Pattern::compile).stream()
             .flatMap(
                 host -> unit.settings().stream().flatMap(it -> host.matcher(it.value()).results()))
@@ -127,6 +138,8 @@ public final class ContainerLimitsDetector implements Detector {
   private static List<RawSetting> settings(
       LimitedProgram program, DeployedUnit unit, UnitImage image) {
     Stream<RawSetting> copiedSettings =
+        // The hint "copied-to" is a word in the path to which a Dockerfile copies the program's
+        // settings, and "edited-if" a word which shows that a Dockerfile changes them.
         program.hints("copied-to").stream()
             .flatMap(folder -> image.copiedTo(folder).stream())
             .map(ProvidedFile::of)
@@ -138,6 +151,8 @@ public final class ContainerLimitsDetector implements Detector {
     return Stream.of(
             RawSettingParser.withEmbedded(unit.settings()).stream(), copiedSettings, editMarkers)
         .flatMap(settings -> settings)
+        // An "unseen" marker stands for the image's own settings. As "unread", it keeps the
+        // program's defaults from being assumed.
         .map(it -> it.isUnseen() ? RawSetting.unread(it.value(), it.at()) : it)
         .toList();
   }

@@ -40,6 +40,7 @@ final class DrainVariables {
   static List<Limit> of(DeployedUnit unit) {
     Set<String> visitedKeys = new HashSet<>();
     return unit.settings().stream()
+        // The first definition of a variable is the one in effect.
         .filter(it -> it.isVariable() && visitedKeys.add(it.key()))
         .flatMap(it -> limit(unit.name(), it).stream())
         .toList();
@@ -56,6 +57,7 @@ final class DrainVariables {
       return Optional.empty();
     }
     boolean hasSuffix = value.group("unit") != null;
+    // A unit in the name is MS or MILLIS, or else a word for seconds.
     String unit = hasSuffix ? value.group("unit") : name.group("unit").startsWith("M") ? "ms" : "s";
     long millisPerUnit = unit.equals("ms") ? 1 : unit.equals("s") ? 1_000 : 60_000;
     Limit.Unit unitWithoutSuffix =

@@ -36,7 +36,8 @@ public final class ProxyEntryDetector implements Detector {
     for (UnitGroup group : UnitGroups.of(repository, catalog)) {
       for (DeployedUnit proxy : group.servers()) {
         List<Section> routes = routes(proxy, group, repository, catalog);
-        // With a target in its own container, the proxy is a part of an application.
+        // An empty target is one in the proxy's own container. The proxy is then a part of an
+        // application.
         if (routes.stream().noneMatch(it -> it.target().isEmpty())) {
           report(proxy, routes, group, sink);
         }
@@ -49,7 +50,7 @@ public final class ProxyEntryDetector implements Detector {
     if (unit.product().isStateful()) {
       return List.of();
     }
-    UnitImage image = UnitImage.of(unit, false, repository, catalog);
+    UnitImage image = UnitImage.of(unit, /* isSidecar= */ false, repository, catalog);
     return unit.technology()
         .or(
             () ->
@@ -59,7 +60,8 @@ public final class ProxyEntryDetector implements Detector {
                     .flatMap(it -> catalog.byImage(it.written())))
         .map(Technology::id)
         .filter(FORMATS::contains)
-        .map(format -> ProxySections.of(format, unit, image, group, Optional.empty()))
+        .map(
+            format -> ProxySections.of(format, unit, image, group, /* version= */ Optional.empty()))
         .orElse(List.of());
   }
 
@@ -69,10 +71,10 @@ public final class ProxyEntryDetector implements Detector {
     for (Section route : routes) {
       Wiring entry =
           new Wiring.Entry(
-              route.target(),
+              /* function= */ route.target(),
               Wiring.EntryKind.PUBLIC,
-              route.target(),
-              List.of(proxy.name()),
+              /* handler= */ route.target(),
+              /* through= */ List.of(proxy.name()),
               gatekeepers(route, routes));
       // An internal location of nginx cannot be requested from outside.
       if (setting(route, "internal").isEmpty()
@@ -85,6 +87,7 @@ public final class ProxyEntryDetector implements Detector {
     }
   }
 
+  /** Whether a unit is neither a store nor a tool, which only operators reach from outside. */
   private static boolean isApplication(DeployedUnit unit) {
     return unit.product().type().filter(FunctionNames::isInfrastructure).isEmpty();
   }

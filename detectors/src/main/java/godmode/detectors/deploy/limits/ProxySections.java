@@ -88,6 +88,7 @@ final class ProxySections {
         files.stream()
             .filter(
                 file ->
+                    // A Dockerfile has no extension either.
                     NGINX_FILE.matcher(file.name()).matches() && !file.name().equals("Dockerfile"))
             .forEach(
                 file ->
@@ -105,6 +106,7 @@ final class ProxySections {
               .filter(
                   file ->
                       file.name().matches(".*\\.(ya?ml|json)")
+                          // Only Envoy's configuration has this key.
                           && file.text().get().contains("static_resources"))
               .flatMap(it -> EnvoyRoutes.in(it.text().get(), it.at()).stream())
               .toList();
@@ -117,6 +119,8 @@ final class ProxySections {
     if (!setting.value().contains("$")) {
       return setting;
     }
+    // A value that is one variable is looked up among the settings; in a longer text, each variable
+    // is replaced.
     if (VARIABLE.matcher(setting.value()).matches()) {
       return Assignments.evaluated(setting, unit.settings());
     }
@@ -140,6 +144,8 @@ final class ProxySections {
    */
   private static Optional<String> target(String host, DeployedUnit unit, UnitGroup group) {
     if (LOCAL_HOSTS.contains(host)) {
+      // An image that is built on a known product, such as nginx, is not known to contain another
+      // program.
       return Optional.of("")
           .filter(unused -> !unit.image().isBuilt() || unit.technology().isEmpty());
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param executable its name without folders
  * @param arguments the words after it
- * @param variables of the process, the strongest first
+ * @param variables the environment variables of the process, the strongest first
  * @param supervisor its section in the configuration of Supervisor, if that starts it
  */
 record StartCommand(
@@ -81,6 +81,7 @@ record StartCommand(
     UnitImage image = search.image();
     List<RawSetting> variables =
         new ArrayList<>(
+            // An "unseen" setting is only a marker for settings that are not known.
             unit.settings().stream().filter(it -> it.isVariable() && !it.isUnseen()).toList());
     image
         .dockerfile()
@@ -95,7 +96,8 @@ record StartCommand(
     Optional<Dockerfile> dockerfile = image.dockerfile();
     Optional<ConfigNode> entrypoint = dockerfile.flatMap(Dockerfile::entrypoint);
     Optional<ConfigNode> command = dockerfile.flatMap(Dockerfile::command);
-    // Compose gives the words of the Dockerfile without their quotes and their place.
+    // The unit runs the image's command if it has none of its own, or if its words are those of the
+    // Dockerfile. Compose gives these without their quotes, and with the place of the image.
     boolean usesImageCommand =
         words.isEmpty()
             || (unit.command().at().equals(unit.image().at())
@@ -113,16 +115,24 @@ record StartCommand(
             : unit.command().at();
     // An entry point that is a script runs the command, or ignores it.
     List<String> allWords = Stream.concat(entrypointWords.stream(), commandWords.stream()).toList();
+    // A command that starts with an option only adds arguments to the entry point, and so does any
+    // command if the entry point itself starts the program.
     boolean replacesEntrypoint =
         !commandWords.isEmpty()
             && !commandWords.get(0).startsWith("-")
             && entrypointWords.stream().noneMatch(search.isProgram());
     List<StartCommand> calls =
-        callsIn(replacesEntrypoint ? commandWords : allWords, variables, at, search, 0);
+        callsIn(
+            replacesEntrypoint ? commandWords : allWords, variables, at, search, /* depth= */ 0);
+    // If the image's command starts nothing that is searched for, its entry point script may do so.
     if (calls.isEmpty() && replacesEntrypoint && usesImageCommand) {
       calls =
           callsIn(
-              entrypointWords, variables, entrypoint.map(ConfigNode::place).orElse(at), search, 0);
+              entrypointWords,
+              variables,
+              entrypoint.map(ConfigNode::place).orElse(at),
+              search,
+              /* depth= */ 0);
     }
     return calls;
   }
@@ -136,16 +146,20 @@ record StartCommand(
   }
 
   private static List<StartCommand> callsIn(
-      List<String> words, List<RawSetting> inherited, SourceLocation at, Search search, int depth) {
+      List<String> words,
+      List<RawSetting> inheritedVariables,
+      SourceLocation at,
+      Search search,
+      int depth) {
     UnitImage image = search.image();
     if (words.isEmpty() || NON_STARTING_COMMANDS.contains(words.get(0)) || depth > MAX_DEPTH) {
       return List.of();
     }
     Optional<ShellScript> inlineScript = ShellScript.in(words);
     if (inlineScript.isPresent()) {
-      return inScript(inlineScript.get().text(), inherited, at, search, depth + 1);
+      return inScript(inlineScript.get().text(), inheritedVariables, at, search, depth + 1);
     }
-    List<RawSetting> variables = new ArrayList<>(inherited);
+    List<RawSetting> variables = new ArrayList<>(inheritedVariables);
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       if (ASSIGNMENT.matcher(word).matches()) {
@@ -167,7 +181,7 @@ record StartCommand(
                 words.subList(i + 1, words.size()),
                 variables,
                 at,
-                Optional.empty());
+                /* supervisor= */ Optional.empty());
         return search.counts().test(call) ? List.of(call) : List.of();
       }
     }
@@ -176,7 +190,10 @@ record StartCommand(
         .toList();
   }
 
-  /** The shell script or the script of {@code package.json} that a command runs. */
+  /**
+   * The shell script or the script of {@code package.json} that a command runs, with its name as
+   * the key and its text as the value.
+   */
   private static Optional<RawSetting> script(List<String> words, UnitImage image) {
     if (words.get(0).matches("npm|yarn|pnpm")) {
       String name = words.get(words.size() - 1);
@@ -206,15 +223,20 @@ record StartCommand(
   }
 
   private static List<StartCommand> inScript(
-      String text, List<RawSetting> inherited, SourceLocation start, Search search, int depth) {
+      String text,
+      List<RawSetting> inheritedVariables,
+      SourceLocation start,
+      Search search,
+      int depth) {
     if (text.length() > MAX_SCRIPT_LENGTH) {
       return List.of();
     }
     List<RawSetting> variables =
         Stream.concat(
-                Assignments.of("start.sh", text, start, inherited).stream()
+                // The file name only selects the parser for shell scripts.
+                Assignments.of("start.sh", text, start, inheritedVariables).stream()
                     .filter(RawSetting::isVariable),
-                inherited.stream())
+                inheritedVariables.stream())
             .toList();
     List<StartCommand> calls = new ArrayList<>();
     int lineOffset = 0;
@@ -238,6 +260,8 @@ record StartCommand(
   /** The programs that this call starts. */
   List<LimitedProgram> programs(UnitImage image) {
     return LimitCatalog.shownBy(LimitCatalog.Sign.COMMAND, executable).stream()
+        // The packages of the image tell programs with the same executable apart: "node" is Fastify
+        // if it requires that package, and plain Node.js unless it does.
         .filter(it -> it.hints("command.unless").stream().noneMatch(image::dependsOn))
         .filter(
             program ->

@@ -21,9 +21,10 @@ public final class StartedPrograms {
   /** The words of each call of a runtime or a server, on any branch of a script. */
   public static List<List<String>> of(
       DeployedUnit unit, ParsedRepository repository, TechnologyLookup catalog) {
-    UnitImage image = UnitImage.of(unit, false, repository, catalog);
+    UnitImage image = UnitImage.of(unit, /* isSidecar= */ false, repository, catalog);
     return StartCommand.all(
-            unit, new StartCommand.Search(image, RUNTIME.asMatchPredicate(), it -> true))
+            unit,
+            new StartCommand.Search(image, RUNTIME.asMatchPredicate(), /* counts= */ call -> true))
         .stream()
         .map(it -> Stream.concat(Stream.of(it.executable()), it.arguments().stream()).toList())
         .distinct()

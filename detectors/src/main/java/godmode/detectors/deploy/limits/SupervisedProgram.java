@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * A {@code [program:x]} section of Supervisor's configuration in an image.
  *
  * @param words the words of its command
+ * @param settings all lines of the section
  * @param at the place of its command
  */
 record SupervisedProgram(List<String> words, List<RawSetting> settings, SourceLocation at) {
@@ -75,6 +76,6 @@ record SupervisedProgram(List<String> words, List<RawSetting> settings, SourceLo
   /** How long Supervisor waits for it to stop. */
   List<Limit> limits(String owner) {
     return LimitCatalog.named("supervisor")
-        .limits(owner, Section.of(settings, Optional.empty(), at));
+        .limits(owner, Section.of(settings, /* version= */ Optional.empty(), at));
   }
 }
