@@ -23,8 +23,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What the repository shows of the image that a unit runs.
+ * What the repository shows of the image that a unit, such as a Compose service or a Kubernetes
+ * workload, runs.
  *
+ * @param dockerfile the Dockerfile that builds the image, if it is in the repository
  * @param module the module whose code the image runs
  */
 record UnitImage(
@@ -38,6 +40,7 @@ record UnitImage(
       DeployedUnit unit, boolean isSidecar, ParsedRepository repository, TechnologyLookup catalog) {
     Modules modules = Modules.of(repository);
     String imageName = unit.image().repository().replaceFirst(".*/", "");
+    // The public image of a product, such as nginx, runs no code of this repository.
     boolean isKnownProduct =
         !unit.image().isBuilt() && catalog.byImage(unit.image().reference()).isPresent();
     Optional<Module> module =
@@ -45,20 +48,27 @@ record UnitImage(
             ? Optional.empty()
             : unit.aliases().stream()
                 .map(DeployedUnit.Alias::name)
-                // An alias that starts with "path:" is the id of a module.
+                // An alias that starts with "path:" is the ID of a module; the expression below
+                // gives that prefix. Without one, the module is guessed from the names of the image
+                // and the unit, or is the one at the root.
                 .filter(it -> it.startsWith(Module.id("").replace(".", "")))
                 .findFirst()
                 .or(() -> DeployedModuleSettings.of(repository, modules).moduleOf(imageName))
                 .or(() -> RootDockerfileImage.of(repository, catalog).moduleOf(imageName))
                 .or(
                     () ->
+                        // A sidecar has the name of its unit, so only its image can name its
+                        // module.
                         ModuleNames.of(modules, repository)
                             .owner(isSidecar ? imageName : unit.name()))
                 .or(() -> CloudRootImage.of(repository, catalog).moduleOf(unit))
                 .flatMap(
+                    // A module ID is "path:" and a folder, and "path:." is the root, whose folder
+                    // is empty.
                     id ->
                         modules.in(
                             id.equals(Module.id("")) ? "" : id.substring(id.indexOf(':') + 1)));
+    // The base image is written in the FROM line, so its place leads to the Dockerfile.
     Optional<SourceFile> file =
         unit.image().isBuilt()
             ? unit.image().base().flatMap(it -> repository.snapshot().file(it.place().file()))
@@ -124,6 +134,7 @@ record UnitImage(
         .snapshot()
         .file(path)
         .map(List::of)
+        // An empty path is the root, and the whole repository is no configuration.
         .orElseGet(() -> path.isEmpty() ? List.of() : List.copyOf(repository.files().below(path)));
   }
 

@@ -24,6 +24,8 @@ import java.util.regex.Pattern;
  * of the setting marks it as an address. An external host must both look like one and appear under
  * such a name.
  *
+ * @param address the host, with its scheme and port, as the setting writes it
+ * @param destination what that host leads to
  * @param technology what is there, where the destination or the setting shows that
  */
 public record AddressedHost(
@@ -59,6 +61,7 @@ public record AddressedHost(
    * What a host name leads to.
    *
    * @param name of the component, or else the host
+   * @param scope who defines the name
    * @param product empty if the files do not show what runs there
    */
   public record Destination(String name, Scope scope, Optional<ContainerProduct> product) {
@@ -108,6 +111,10 @@ public record AddressedHost(
         .or(() -> technology.map(Technology::type));
   }
 
+  /**
+   * Whether the setting says where the unit itself is reached. A key such as HOSTNAME does so if it
+   * leads neither to something of this system nor to a store.
+   */
   private boolean isOwnAddress() {
     List<String> words =
         ProductFromNames.words(CAMEL_CASE.matcher(setting.key()).replaceAll("$1_$2"));
@@ -121,7 +128,9 @@ public record AddressedHost(
     boolean isWeb = address.scheme().startsWith("http");
     boolean countsAsAddress =
         switch (scope) {
+          // A bare address is a single word without scheme or port, which may be any value.
           case REPOSITORY -> !address.isBare() || AddressParser.isAddressName(setting.key());
+          // Such a name, like db.shop.svc, can only be an address.
           case PLATFORM -> true;
           case EXTERNAL ->
               // A name with a dot could be a file, so it needs a port or scheme; a name without one
@@ -134,12 +143,14 @@ public record AddressedHost(
                       && address.host().contains(".")
                       && PAGE.matcher(setting.value()).find());
         };
+    // A key can name a link for browsers, which the application does not call.
     return countsAsAddress && !(isWeb && AddressParser.isLinkName(setting.key()));
   }
 
   private static Optional<Technology> technology(
       RawSetting setting, Destination destination, TechnologyLookup catalog) {
     Optional<ContainerProduct> product = destination.product();
+    // What the files show to run there takes precedence over what the setting suggests.
     if (product.filter(ContainerProduct::isKnown).isPresent()) {
       return product.get().technology();
     }
@@ -148,6 +159,8 @@ public record AddressedHost(
         .or(
             () ->
                 catalog.byEnvironmentVariable(setting.key()).stream()
+                    // The variable must be one that clients set, and must identify the product on
+                    // its own.
                     .filter(match -> match.side() == ConnectionSide.CLIENT && match.strong())
                     .map(FingerprintMatch::technology)
                     .findFirst())

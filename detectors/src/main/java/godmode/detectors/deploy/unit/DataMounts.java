@@ -21,6 +21,8 @@ public final class DataMounts {
 
   /** The durable mounts with its data, or else those that cannot be read and may have it. */
   public static List<Mount> of(DeployedUnit unit) {
+    // For anything but a known store, broker or coordinator, the data directory is not known, so
+    // the platform's choice of a data mount is used.
     if (!unit.product().isStateful()) {
       return unit.dataMount().filter(Mount::isDurable).stream().toList();
     }
@@ -28,6 +30,7 @@ public final class DataMounts {
         unit.technology()
             .flatMap(it -> StorageKindResolver.inMemory(it, unit.settings(), unit.at()))
             .isPresent();
+    // A store that keeps its data in memory or in object storage has none on its mounts.
     if (isInMemory || StorageKindResolver.isInObjectStore(unit.settings())) {
       return List.of();
     }

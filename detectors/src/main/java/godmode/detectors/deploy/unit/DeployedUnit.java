@@ -23,9 +23,12 @@ import java.util.stream.Stream;
  * @param name of its component
  * @param aliases the other names that its platform gives it
  * @param namespace empty on a platform without namespaces
+ * @param at where it is defined
  * @param defaultsAt the line to cite for what its product does by default
- * @param sources for which facts about it are stated
+ * @param sources the sets of files that deploy it, each with its environment; facts about it are
+ *     reported once for each
  * @param isCertain whether it is deployed for sure, and not under a condition that is unknown
+ * @param product what its container is recognized to run, such as a database of a known product
  * @param isJob whether it runs to completion or only generates load
  * @param settings options, variables and the contents of files, highest precedence first
  * @param scripts its command, its health checks and the scripts that it is given, each as one text
@@ -35,6 +38,8 @@ import java.util.stream.Stream;
  * @param hostname the host name that the files give it
  * @param initContainers the image and command of each container that runs before it starts
  * @param memoryLimit of one instance, in MiB
+ * @param orchestration how the platform runs it: its number of instances, placement, updates and
+ *     probes
  * @param sidecars the other containers of each instance, with the name and orchestration of this
  *     unit
  */
@@ -143,7 +148,7 @@ public record DeployedUnit(
         /* isCertain= */ true,
         product,
         /* isJob= */ false,
-        new Image("", at, /* isBuilt= */ false),
+        new Image(/* reference= */ "", at, /* isBuilt= */ false),
         new Command(List.of(), at),
         new Variables(Map.of(), /* isComplete= */ false),
         /* settings= */ List.of(),
@@ -171,6 +176,8 @@ public record DeployedUnit(
 
   /** Whether it is a known stateful product, or anything else with a data volume. */
   public boolean holdsState() {
+    // The type covers stores of unknown products, and the catalog's flag covers stateful products
+    // of other types.
     return product.type().filter(ComponentType::keepsState).isPresent()
         || technology().filter(Technology::stateful).isPresent()
         || dataMount.isPresent();

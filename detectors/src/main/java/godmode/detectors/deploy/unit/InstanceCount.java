@@ -14,7 +14,8 @@ import java.util.Optional;
  *
  * @param values what the files say; several if a platform has several fields for it
  * @param obstacle why the number cannot be taken as the number of members
- * @param details the autoscaler, or the voters, arbiters, shards and copies of an operator's groups
+ * @param details further facts that come with the count: the autoscaler, or the voters, arbiters,
+ *     shards and copies of an operator's groups
  */
 public record InstanceCount(
     List<ObservedValue<Integer>> values,
@@ -48,13 +49,14 @@ public record InstanceCount(
   }
 
   /** The numbers in these fields; one instance if there is no field. */
-  public static InstanceCount written(List<ConfigNode> fields, SourceLocation unit) {
+  public static InstanceCount written(List<ConfigNode> fields, SourceLocation unitLocation) {
     if (fields.isEmpty()) {
-      return of(ObservedValue.byDefault(Attributes.MEMBERS, 1, unit));
+      return of(ObservedValue.byDefault(Attributes.MEMBERS, 1, unitLocation));
     }
     List<ObservedValue<Integer>> values = new ArrayList<>();
     Optional<Obstacle> obstacle = Optional.empty();
     for (ConfigNode field : fields) {
+      // -1 stands for a field that holds no usable number.
       long number = field.number().filter(n -> n <= Integer.MAX_VALUE).orElse(-1L);
       if (number < 0) {
         return unknown(

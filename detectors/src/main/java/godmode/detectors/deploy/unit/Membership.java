@@ -25,7 +25,9 @@ import java.util.stream.Stream;
  * The members of a cluster as the settings of one unit show them: a member list, a peer to join or
  * replicate, or a shared name or coordinator.
  *
+ * @param technology the catalog ID of the product that they run
  * @param members at least two, in the order of the list
+ * @param at the setting or command that shows it
  */
 public record Membership(String technology, List<DeployedUnit> members, SourceLocation at) {
 
@@ -61,6 +63,7 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
     if (unit.isJob()) {
       String command = String.join(" ", unit.command().words());
       Matcher create = REDIS_CLUSTER_CREATE.matcher(command);
+      // rs.initiate creates a MongoDB replica set.
       if (command.contains("rs.initiate")) {
         return new Search(unit, "mongodb", group).initiated().stream().toList();
       }
@@ -75,6 +78,10 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
         .toList();
   }
 
+  /**
+   * Whether servers of a product can form a cluster: stores, brokers, coordinators and discovery
+   * services.
+   */
   public static boolean isClustered(Technology technology) {
     return technology.type().keepsState() || technology.type() == ComponentType.DISCOVERY;
   }
@@ -117,8 +124,18 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
     return members.stream().map(DeployedUnit::name).toList();
   }
 
-  /** Looks for the units of one technology that a unit belongs with. */
+  /**
+   * Looks for the units of one technology that a unit belongs with.
+   *
+   * @param technology the catalog ID of the product
+   * @param group the units that are deployed together with it
+   */
   public record Search(DeployedUnit unit, String technology, UnitGroup group) {
+
+    /**
+     * Tries the ways in which the product shows its members. Kafka and MongoDB can show two
+     * memberships, such as that of controllers and that of brokers.
+     */
     private Stream<Optional<Membership>> all() {
       return switch (technology) {
         case "kafka" -> Stream.of(listed(unit.settings()), brokers());
@@ -185,10 +202,15 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
       return Stream.of("ZOOKEEPER_CONNECT", "CONTROLLER_QUORUM_VOTERS", "CLUSTER_ID")
           .filter(key -> ofBroker(unit, key).isPresent())
           .findFirst()
+          // A cluster ID is only a name, while the other two settings are addresses.
           .filter(key -> !key.equals("CLUSTER_ID") || areNamesEvidence())
           .flatMap(key -> sharing(other -> ofBroker(other, key)));
     }
 
+    /**
+     * The units that give their cluster the same name. A name with a variable may have different
+     * values.
+     */
     private Optional<Membership> sameName() {
       Set<String> keys =
           areNamesEvidence() ? CLUSTER_NAMES.getOrDefault(technology, Set.of()) : Set.of();
@@ -204,7 +226,10 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
       return group.platform().equals("compose");
     }
 
-    /** The units that have the same value. In pods, loopback addresses and expressions differ. */
+    /**
+     * The units that have the same value. Outside Compose, an equal loopback address or expression
+     * proves nothing, because it means something else in each pod.
+     */
     private Optional<Membership> sharing(Function<DeployedUnit, Optional<RawSetting>> setting) {
       return setting
           .apply(unit)
@@ -238,6 +263,7 @@ public record Membership(String technology, List<DeployedUnit> members, SourceLo
     }
 
     private boolean mayBeMember(DeployedUnit other) {
+      // A unit in another namespace belongs to another installation.
       return other.product().runs(technology) && other.namespace().equals(unit.namespace());
     }
 

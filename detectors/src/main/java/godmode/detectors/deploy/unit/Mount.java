@@ -27,7 +27,7 @@ public record Mount(
     SourceLocation at) {
   /** A mount of a whole volume that is no folder of the node. */
   public Mount(String path, String source, Kind kind, Optional<Volume> storage, SourceLocation at) {
-    this(path, source, "", kind, storage, Optional.empty(), at);
+    this(path, source, /* subPath= */ "", kind, storage, Optional.empty(), at);
   }
 
   /** What a mount is, as far as that tells what it is for. */
@@ -66,6 +66,10 @@ public record Mount(
   /** Many applications keep their state in these folders, but no store does. */
   private static final List<String> NOT_STORE_DATA = List.of("/config", "/scripts");
 
+  /**
+   * Matches the path of a single mounted file, such as a configuration or a certificate, which is
+   * no data directory.
+   */
   private static final Pattern SINGLE_FILE =
       Pattern.compile(
           ".*\\.(conf|cfg|cnf|properties|ya?ml|json|ini|toml|sql|sh|js|lua|xml|pem|crt"

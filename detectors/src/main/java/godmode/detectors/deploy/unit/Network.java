@@ -54,8 +54,11 @@ public interface Network {
     boolean hasSeveral = unit.count().filter(count -> count.value() > 1).isPresent();
     return new Discovery(
         Stream.concat(unit.scripts().stream(), unit.settings().stream()).toList(),
+        // Only several instances of a store can form a cluster on their own.
         unit.settings().stream()
             .filter(it -> hasSeveral && unit.product().isStateful())
+            // No host names of members are known here, so only a setting that joins a cluster
+            // counts.
             .filter(it -> ClusterJoinSettings.isShown(it.key() + "=" + it.value(), List.of()))
             .findFirst()
             .map(it -> ObservedValue.stated(Attributes.JOINED, true, it.at())));

@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where the instances of a unit may run.
+ * Where the instances of a unit, such as a Kubernetes workload, may run.
  *
- * @param constraints how they are spread over nodes and zones, and to which ones they are confined:
- *     values of {@link GroupPlacement#ATTRIBUTES} and the most members on one node or in one zone,
- *     also for dedicated voters, and what makes any of them unknown; computed on demand
- * @param budget how many a drain may evict or must leave; empty if that is unknown
+ * @param constraints supplies the facts about how they are spread over nodes and zones, to which
+ *     ones they are confined, and how many can share one. These include the facts of dedicated
+ *     voters, and markers for settings that make any of them unknown.
+ * @param budget the limit of its disruption budget: how many a drain may evict or must leave; empty
+ *     if that is unknown
  * @param mayMove whether the files show that an instance can start on another node than before
  */
 public record Placement(
@@ -19,5 +20,6 @@ public record Placement(
     Optional<ObservedValue<?>> budget,
     boolean mayMove) {
   /** For a unit that stays where it is, or runs on every node. */
-  public static final Placement NONE = new Placement(List::of, Optional.empty(), false);
+  public static final Placement NONE =
+      new Placement(List::of, Optional.empty(), /* mayMove= */ false);
 }

@@ -56,6 +56,8 @@ public final class Sentinels {
           .flatMap(host -> group.named(host).stream())
           .filter(server -> !isSentinel(server))
           .findFirst()
+          // Without a named server in the group, the implied one counts, unless the Sentinel
+          // watches a host outside the cluster.
           .or(
               () ->
                   defaultServer.filter(
@@ -99,6 +101,8 @@ public final class Sentinels {
         group.servers().stream()
             .filter(unit -> unit.withSidecars().anyMatch(part -> part.product().isRedis()))
             .toList();
+    // A sidecar has the name of its unit, so an equal name means that the Sentinel runs beside the
+    // server.
     List<DeployedUnit> serversWithSentinel =
         servers.stream().filter(it -> names.contains(it.name())).toList();
     List<DeployedUnit> candidates = serversWithSentinel.isEmpty() ? servers : serversWithSentinel;

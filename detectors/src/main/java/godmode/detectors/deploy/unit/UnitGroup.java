@@ -6,11 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Units that are deployed together: a Compose project, a set of Kubernetes objects, or a stack.
+ * Units that are deployed together: a Compose project, a set of Kubernetes objects, or a stack. A
+ * unit is something that runs, with all its instances.
  *
- * @param platform the first word of the detector id in evidence about these units
+ * @param platform a word such as {@code compose}, with which the detector ID starts in evidence
+ *     about these units
  * @param units those with containers, in the order of the files, including jobs
  * @param operated the clusters of operators, which show no image, command, settings or mounts
+ * @param network resolves the host names by which the units address each other
  */
 public record UnitGroup(
     String platform, List<DeployedUnit> units, List<DeployedUnit> operated, Network network) {

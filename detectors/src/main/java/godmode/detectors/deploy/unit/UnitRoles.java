@@ -21,6 +21,7 @@ public final class UnitRoles {
                     unit.name(),
                     technology,
                     unit.settings(),
+                    // A unit that is scaled to zero is passed on without a count.
                     unit.count().filter(count -> count.value() > 0),
                     unit.at()));
   }
@@ -44,6 +45,7 @@ public final class UnitRoles {
     Set<String> arbiters = arbiters(group);
     return unit ->
         !arbiters.contains(unit.name())
+            // A unit that runs no stateful product has no roles that would exclude it.
             && server(unit).map(ClusterRoles.Server::holdsData).orElse(true);
   }
 }

@@ -13,14 +13,17 @@ import java.util.stream.Collectors;
 /**
  * One limit of a program, such as a timeout or a pool size, as the catalog describes it.
  *
+ * @param side whether the program has it as a server, as a client, or for the whole process
+ * @param kind what is limited, such as the idle time of a connection
  * @param lookup finds the setting and its default
  * @param label how the setting is shown, if not by its key; an empty text if it cannot be changed
  * @param cap another setting, which counts instead if it is lower
  * @param conditions alternatives, in each of which all switches (other settings that turn the limit
  *     on) must match; none if it always holds
+ * @param zero what the value 0 means for this setting
  * @param countsRetries whether the setting leaves out the first attempt
- * @param minimum the program ignores a smaller amount: it is then off if zero is, or has its
- *     default
+ * @param minimum the smallest amount that the program accepts. A smaller one switches the feature
+ *     off if 0 does, and otherwise leaves the default in effect.
  */
 record DescribedLimit(
     Limit.Side side,
@@ -37,6 +40,8 @@ record DescribedLimit(
 
   /** What the value 0 means. */
   enum Zero {
+
+    /** It is an amount like any other. */
     ZERO,
     UNLIMITED,
     /** The program works without further processes or threads. */
@@ -48,6 +53,12 @@ record DescribedLimit(
   /** A value with the setting that it comes from. */
   record Reading(Limit.Value value, Limit.Setting setting) {}
 
+  /**
+   * Parses an entry of the catalog.
+   *
+   * @param isLoose whether the program ignores case in the names of settings, and takes a dash for
+   *     an underscore
+   */
   static DescribedLimit parse(ConfigNode entry, boolean isLoose) {
     // The catalog writes both in one field, as in "client response".
     String[] sideAndKind = entry.text("limit").orElseThrow().split(" ", 2);
@@ -59,9 +70,9 @@ record DescribedLimit(
         new SettingLookup(
             LimitedProgram.texts(entry, "at-most"),
             isLoose,
-            Optional.empty(),
-            List.of(),
-            Optional.empty()),
+            /* within= */ Optional.empty(),
+            /* defaults= */ List.of(),
+            /* fallback= */ Optional.empty()),
         entry.at("when").stream()
             .flatMap(it -> LimitedProgram.oneOrMany(it).stream())
             .map(DescribedLimit::condition)
@@ -84,6 +95,8 @@ record DescribedLimit(
         writtenSetting.isPresent()
             ? written(writtenSetting.get(), notation)
             : standard(section, notation);
+    // The program ignores an amount below its minimum. The written setting is still cited, because
+    // a fix must change it.
     if (ownReading
         .filter(it -> it.value().isWritten() && it.value().amount() < minimum)
         .isPresent()) {
@@ -92,7 +105,8 @@ record DescribedLimit(
           : standard(section, notation)
               .map(it -> new Reading(it.value(), ownReading.get().setting()));
     }
-    // An unknown value has the amount 0, so that it wins.
+    // The cap replaces the limit's own value if it is lower. An unreadable cap has the amount 0, so
+    // that it wins and makes the limit unknown.
     return cap.written(section)
         .flatMap(it -> written(it, notation))
         .filter(
@@ -115,7 +129,8 @@ record DescribedLimit(
       // The text may be anything, even a secret.
       return Optional.of(
           new Reading(
-              Limit.Value.UNKNOWN, new Limit.Setting(name, "", unit(notation), setting.at())));
+              Limit.Value.UNKNOWN,
+              new Limit.Setting(name, /* text= */ "", unit(notation), setting.at())));
     }
     Limit.Setting source =
         new Limit.Setting(name, text, unit(notation), setting.at(), minimum, Optional.empty());
@@ -125,7 +140,7 @@ record DescribedLimit(
   private Optional<Reading> byDefault(String text, Notation notation, SourceLocation at) {
     String name = label.orElseGet(() -> lookup.names().get(0));
     Limit.Setting source =
-        new Limit.Setting(name, "", unit(notation), at, minimum, Optional.empty());
+        new Limit.Setting(name, /* text= */ "", unit(notation), at, minimum, Optional.empty());
     Optional<Long> amount =
         text.equals(NO_LIMIT)
             ? Optional.of(Limit.Value.UNLIMITED)

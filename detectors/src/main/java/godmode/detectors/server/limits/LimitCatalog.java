@@ -34,7 +34,11 @@ public final class LimitCatalog {
 
   private static final CatalogSource SOURCE =
       ServiceLoader.load(CatalogSource.class).findFirst().orElseThrow();
+
+  /** Maps each kind of sign and its name to the IDs of the programs that it shows. */
   private static final ConfigNode INDEX = read("index");
+
+  /** The programs that have been read so far, by ID. */
   private static final Map<String, LimitedProgram> PROGRAMS = new ConcurrentHashMap<>();
 
   private LimitCatalog() {}

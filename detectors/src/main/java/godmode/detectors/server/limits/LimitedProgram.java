@@ -20,9 +20,16 @@ import java.util.stream.Stream;
  * catalog describes them.
  */
 public final class LimitedProgram {
+
+  /** The parsed file of the catalog. */
   private final ConfigNode file;
+
   private final String name;
+
+  /** Where a request meets the program, such as at the ingress, a proxy or the server. */
   private final Limit.Layer layer;
+
+  /** How the program spells durations. */
   private final Notation notation;
 
   /** The settings on which it depends whether a limit applies, by their names in the catalog. */
@@ -44,6 +51,7 @@ public final class LimitedProgram {
 
   static LimitedProgram parse(ConfigNode file) {
     LimitedProgram program = new LimitedProgram(file);
+    // With loose names, case does not matter and a dash equals an underscore.
     boolean hasLooseNames = file.at("loose-names").flatMap(ConfigNode::flag).orElse(false);
     for (ConfigNode.Entry entry : file.at("switches").map(ConfigNode::entries).orElse(List.of())) {
       program.switches.put(entry.key(), SettingLookup.parse(entry.value(), hasLooseNames));
@@ -72,8 +80,11 @@ public final class LimitedProgram {
   }
 
   /**
-   * The limits that a section gives the program. Of entries for the same limit, the first counts. A
-   * written response time comes with the default that it replaces, which shows if it was raised.
+   * The limits that a section, which holds the settings for one target and route, gives the
+   * program. Of entries for the same limit, the first counts. A written response time comes with
+   * the default that it replaces, which shows if it was raised.
+   *
+   * @param owner the component that the program belongs to
    */
   public List<Limit> limits(String owner, Section section) {
     Map<List<Enum<?>>, List<Limit>> limitsBySideAndKind = new LinkedHashMap<>();
@@ -113,7 +124,7 @@ public final class LimitedProgram {
     // Only a client's limit can differ between targets and routes.
     return limit.side() == Limit.Side.CLIENT
         ? new Limit.Scope(limit.side(), section.target(), section.route())
-        : new Limit.Scope(limit.side(), "", "");
+        : new Limit.Scope(limit.side(), /* target= */ "", /* route= */ "");
   }
 
   private boolean applies(DescribedLimit limit, Section section) {

@@ -93,6 +93,7 @@ record Notation(String bareUnit, List<String> suffixes, boolean isCompound, bool
     double sum = 0;
     int parsedLength = 0;
     Matcher part = PART.matcher(text);
+    // Only a compound notation may have further parts after the first.
     while ((parsedLength == 0 || isCompound) && part.find()) {
       String suffix = part.group(2);
       Double factor = MILLISECONDS_BY_SUFFIX.get(suffix.isEmpty() ? bareUnit : suffix);

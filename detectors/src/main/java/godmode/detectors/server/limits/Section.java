@@ -7,11 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings that a program applies to one target and route, or to all.
+ * The settings that a program, such as a proxy, applies to one target and route, or to all.
  *
- * @param target as in {@link Limit.Scope}
+ * @param target the component that it connects to, or a product as in {@code technology:redis};
+ *     empty for all
+ * @param route a path such as {@code /export}; empty for all requests
  * @param settings the strongest first. If some could not be read, defaults are not assumed.
- * @param defaults those that depend on the installation, and replace the defaults of the catalog
+ * @param defaults values by setting name that depend on the installation, and replace the defaults
+ *     of the catalog
  * @param version of the program; empty if it is unknown
  * @param at the line to cite for defaults
  */
@@ -25,7 +28,7 @@ public record Section(
 
   /** Settings for all requests, with the defaults of the catalog. */
   public static Section of(List<RawSetting> settings, Optional<String> version, SourceLocation at) {
-    return new Section("", "", settings, Map.of(), version, at);
+    return new Section(/* target= */ "", /* route= */ "", settings, Map.of(), version, at);
   }
 
   /** The same settings for one target and route. The route {@code /} stands for all requests. */
@@ -34,6 +37,7 @@ public record Section(
     return new Section(newTarget, path, settings, defaults, version, at);
   }
 
+  /** Whether all settings were read. A marker among them stands for those that could not be. */
   boolean isComplete() {
     return settings.stream().noneMatch(RawSetting::isUnread);
   }

@@ -26,6 +26,11 @@ record SettingLookup(
     Optional<Pattern> within,
     List<Map.Entry<VersionRange, String>> defaults,
     Optional<String> fallback) {
+
+  /**
+   * In the catalog's mapping of defaults by version, this key holds the default of all other
+   * versions.
+   */
   private static final String OTHER_VERSIONS = "else";
 
   static SettingLookup parse(ConfigNode entry, boolean isLoose) {
@@ -39,6 +44,7 @@ record SettingLookup(
             .filter(it -> !it.key().equals(OTHER_VERSIONS))
             .map(it -> Map.entry(VersionRange.of(it.key()), it.value().written()))
             .toList(),
+        // A default that is no mapping holds for every version.
         defaultNode
             .flatMap(it -> it.isMapping() ? it.at(OTHER_VERSIONS) : Optional.of(it))
             .map(ConfigNode::written));
@@ -103,7 +109,7 @@ record SettingLookup(
                 new RawSetting(
                     setting.key(),
                     match.group(1),
-                    setting.at().ofPart(text, 0, match.start(1), match.end(1))))
+                    setting.at().ofPart(text, /* linesBefore= */ 0, match.start(1), match.end(1))))
         .or(() -> Optional.of(setting).filter(RawSetting::isExpression));
   }
 }

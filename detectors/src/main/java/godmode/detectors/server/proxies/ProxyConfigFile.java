@@ -59,13 +59,14 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
     String name = file.name().toLowerCase(Locale.ROOT);
     Optional<ProxyConfigFile> config = Optional.empty();
     if (name.equals("caddyfile") || name.endsWith(".caddy") || name.endsWith(".caddyfile")) {
-      config = of(file, "caddy", lines(file, CADDY, true));
+      config = of(file, "caddy", lines(file, CADDY, /* hasSeveral= */ true));
     } else if (name.endsWith(".yml") || name.endsWith(".yaml")) {
       config = yaml(file);
     } else if (name.endsWith(".toml")) {
       // Traefik 2 has load balancers, and Traefik 1 has backends.
       boolean isTraefik = contains(file, "loadBalancer") || contains(file, "[backends");
-      config = isTraefik ? of(file, "traefik", lines(file, TOML_URL, false)) : config;
+      config =
+          isTraefik ? of(file, "traefik", lines(file, TOML_URL, /* hasSeveral= */ false)) : config;
     } else if (name.endsWith(".conf") || name.endsWith(".cfg") || isSite(file)) {
       String text = file.text().orElse("");
       if (HTTPD.matcher(text).find()) {
@@ -110,7 +111,7 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
         for (String word : matcher.group(1).split(hasSeveral ? "\\s+" : "\\n", -1)) {
           if (!hasSeveral || CADDY_HOST.matcher(word).matches()) {
             SourceLocation at = new SourceLocation(file.path(), lineNumber, line.indexOf(word) + 1);
-            endpoints.add(new Endpoint("", word, at));
+            endpoints.add(new Endpoint(/* technology= */ "", word, at));
           }
         }
       }
@@ -119,6 +120,7 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
   }
 
   private static Optional<ProxyConfigFile> yaml(SourceFile file) {
+    // Each of the two words is characteristic of one product's format.
     if (contains(file, "socket_address")) {
       return of(file, "envoy", envoy(file));
     }
@@ -146,7 +148,7 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
     if (host.isPresent() && host.get().isScalar()) {
       String port = socket.flatMap(address -> address.text("port_value")).orElse("");
       String address = host.get().written() + (port.isEmpty() ? "" : ":" + port);
-      into.add(new Endpoint("", address, host.get().place()));
+      into.add(new Endpoint(/* technology= */ "", address, host.get().place()));
     }
     node.items().forEach(item -> collectAddresses(item, into));
     node.entries().forEach(entry -> collectAddresses(entry.value(), into));
@@ -168,7 +170,10 @@ record ProxyConfigFile(String path, String technology, List<Endpoint> targets) {
                 .at("url")
                 .or(() -> server.at("address"))
                 .filter(ConfigNode::isScalar)
-                .ifPresent(url -> endpoints.add(new Endpoint("", url.written(), url.place())));
+                .ifPresent(
+                    url ->
+                        endpoints.add(
+                            new Endpoint(/* technology= */ "", url.written(), url.place())));
           }
         }
       }
