@@ -26,18 +26,29 @@ import java.util.TreeSet;
  * Determines which proxy reads a configuration file, and resolves its addresses in that context.
  */
 final class ProxyConfigOwners {
-  /** The containers of these are given their routes by the reader of Compose projects. */
+
+  /**
+   * The proxies whose routes to other containers the detector for Compose projects already reports.
+   */
   private static final Set<String> READ_BY_COMPOSE_DETECTOR = Set.of("haproxy", "httpd", "nginx");
 
   private final List<ComposeProject> projects;
+
+  /** The folders of the modules that a deployment builds, or that can be started. */
   private final Set<String> applicationFolders = new TreeSet<>();
+
   private final Set<String> deployedModuleIds = new TreeSet<>();
+
+  /** The names of all components that the repository builds or deploys. */
   private final ModuleAndServiceNames names;
+
   private final PublishedPorts ports;
 
   /**
    * A proxy that reads a file.
    *
+   * @param name the name of its Compose service or product, or the id of its module
+   * @param source the files and the environment that define it
    * @param onHost whether {@code localhost} is the machine, with the ports that containers publish
    * @param isRead whether another detector already reports its routes to other containers
    */
@@ -81,7 +92,8 @@ final class ProxyConfigOwners {
                       new Owner(
                           id,
                           new Evidence.Source(id, SourceFileKind.APPLICATION, Environment.DEFAULT),
-                          false,
+                          /* onHost= */ false,
+                          // The other detector sees only the applications that a deployment runs.
                           READ_BY_COMPOSE_DETECTOR.contains(file.technology()) && isDeployed(id))));
     }
     return owners;
@@ -107,6 +119,10 @@ final class ProxyConfigOwners {
     return deployedModuleIds.contains(id);
   }
 
+  /**
+   * The nearest application folder at or above a folder. The root does not count, because it
+   * contains every file.
+   */
   private Optional<String> nearestApplicationFolder(String folder) {
     String current = folder;
     while (!current.isEmpty() && !applicationFolders.contains(current)) {
@@ -117,7 +133,9 @@ final class ProxyConfigOwners {
         : Optional.of(current);
   }
 
-  /** The part of this system that an address leads to. */
+  /**
+   * The component of this system that an address in a proxy's configuration {@code file} leads to.
+   */
   Optional<String> behind(Endpoint target, String file, Owner owner) {
     for (Address address : AddressParser.in(target.address().replace("127.0.0.1", "localhost"))) {
       boolean isDockerHost = address.host().equals("host.docker.internal");
@@ -131,6 +149,8 @@ final class ProxyConfigOwners {
             portNumber ->
                 ports.owner(portNumber, RepositoryPath.folder(file), owner.source().environment()));
       }
+      // A local address is the proxy's own container. A route that another detector reports is not
+      // repeated.
       if (!address.isLocal() && !owner.isRead() && names.isKnown(address.host())) {
         return Optional.of(address.host());
       }

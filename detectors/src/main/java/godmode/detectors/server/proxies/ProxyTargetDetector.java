@@ -78,6 +78,7 @@ public final class ProxyTargetDetector implements Detector {
       service.labels().entrySet().stream()
           .filter(label -> TRAEFIK_LABEL.matcher(label.getKey()).matches())
           .findFirst()
+          // The labels of Traefik's own container are no route to another component.
           .filter(label -> !service.equals(proxies.get(0)) && isEnabled(service))
           .ifPresent(
               label ->
@@ -131,6 +132,7 @@ public final class ProxyTargetDetector implements Detector {
       for (Endpoint target : proxy.targets()) {
         owners
             .behind(target, proxy.path(), owner)
+            // A route of a proxy to itself is no connection.
             .filter(name -> !name.equals(owner.name()))
             .ifPresent(name -> out.stated(route(owner.name(), name), target.at()));
       }
@@ -153,8 +155,8 @@ public final class ProxyTargetDetector implements Detector {
         new ProxyConfigOwners.Owner(
             proxy.technology(),
             new Evidence.Source(proxy.path(), SourceFileKind.APPLICATION, Environment.DEFAULT),
-            true,
-            false);
+            /* onHost= */ true,
+            /* isRead= */ false);
     EvidenceSink.Scoped out = sink.of(id(), hostProxy.source());
     Optional<Technology> technology = catalog.byId(proxy.technology());
     for (Endpoint target : proxy.targets()) {

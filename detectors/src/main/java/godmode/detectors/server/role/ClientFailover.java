@@ -68,12 +68,13 @@ public final class ClientFailover {
     }
     // This option pins a MongoDB driver to the server that it connects to.
     if (address.value().contains("directConnection=true") && endpoint != Endpoint.PRIMARY) {
-      return fact(false, address, InferenceLevel.STATED);
+      return fact(/* followsPrimary= */ false, address, InferenceLevel.STATED);
     }
     if (endpoint == Endpoint.PRIMARY
         || ASKS_FOR_PRIMARY.matcher(address.key() + " " + address.value()).find()) {
-      return fact(true, address, InferenceLevel.STATED);
+      return fact(/* followsPrimary= */ true, address, InferenceLevel.STATED);
     }
+    // A client of a Redis Cluster finds a new primary only if it refreshes its view of the cluster.
     if (CLUSTER_NODES.matcher(withoutSeparators(address.key())).matches()) {
       return fact(refreshesTopology(clientSettings), address, InferenceLevel.INFERRED);
     }
@@ -83,11 +84,13 @@ public final class ClientFailover {
             || clientSettings.stream().anyMatch(other -> discovers(store, other));
     return mayDiscoverPrimary || endpoint == Endpoint.UNKNOWN
         ? Optional.empty()
-        : fact(false, address, InferenceLevel.INFERRED);
+        : fact(/* followsPrimary= */ false, address, InferenceLevel.INFERRED);
   }
 
   /** Whether only one member of such a store accepts writes. */
   public static boolean hasOnePrimary(Technology store) {
+    // Valkey and CloudNativePG lack the trait in the catalog, but have one primary as Redis and
+    // PostgreSQL do.
     return store.has(ClusteringTrait.SINGLE_PRIMARY)
         || store.id().equals("valkey")
         || store.id().equals("cloudnativepg");
@@ -99,10 +102,14 @@ public final class ClientFailover {
     return store.id().equals("mongodb")
         ? text.contains("replicaset") || text.contains("replset")
         : SENTINEL_KEY.matcher(text).lookingAt()
+            // The plain search for the port spares most settings the slower pattern.
             || (text.contains("26379") && SENTINEL_PORT.matcher(text).find());
   }
 
-  /** Lettuce, the default client of Spring Boot, keeps its first view of a Redis Cluster. */
+  /**
+   * Lettuce, the default client of Spring Boot, keeps its first view of a Redis Cluster unless its
+   * refresh is switched on. Jedis refreshes it by itself.
+   */
   private static boolean refreshesTopology(List<RawSetting> clientSettings) {
     return clientSettings.stream()
         .anyMatch(

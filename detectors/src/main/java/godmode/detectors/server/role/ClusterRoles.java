@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
  * masters and data nodes, arbiters and data members.
  */
 public final class ClusterRoles {
+
   /**
    * A Compose service or a workload.
    *
@@ -36,7 +37,11 @@ public final class ClusterRoles {
       List<RawSetting> settings,
       Optional<ObservedValue<Integer>> count,
       SourceLocation at) {
-    /** The first setting with one of these keys, in any spelling and after any prefix. */
+
+    /**
+     * The first setting with one of these keys, in any spelling and after any prefix. A value with
+     * an unresolved variable does not count.
+     */
     Optional<RawSetting> setting(String keyPattern) {
       return settings.stream()
           .filter(
@@ -117,7 +122,10 @@ public final class ClusterRoles {
   private static final int REDIS_CLUSTER_MIN = 3;
 
   private final List<Server> servers;
+
+  /** The names of the servers that a script adds to a replica set as arbiters. */
   private final Set<String> arbiters;
+
   private final EvidenceSink.Scoped out;
 
   private ClusterRoles(List<Server> servers, Set<String> arbiters, EvidenceSink.Scoped out) {
@@ -148,6 +156,7 @@ public final class ClusterRoles {
       if (cluster.get(0).technology().id().equals("kafka")) {
         roles.linkControllers();
       } else if (cluster.get(0).value("clusterenabled").isPresent()) {
+        // Only servers with exactly one instance each are joined into a Redis Cluster.
         roles.join(
             cluster.size() < REDIS_CLUSTER_MIN
                     || cluster.stream()
@@ -155,8 +164,11 @@ public final class ClusterRoles {
                             server -> server.count().filter(count -> count.value() == 1).isEmpty())
                 ? List.of()
                 : cluster);
+        // Some servers of this cluster do not vote, or hold no data.
       } else if (!cluster.stream().allMatch(server -> server.votes() && roles.holdsData(server))) {
         roles.merge();
+        // The members of a Bitnami replica set have equal roles, but only their settings show that
+        // they belong together.
       } else if (cluster.stream().allMatch(server -> server.bitnamiPrimary().isPresent())) {
         roles.join(cluster);
       }
@@ -226,6 +238,7 @@ public final class ClusterRoles {
     // Only MongoDB calls a voter without data an arbiter.
     if (servers.get(0).technology().id().equals("mongodb")) {
       count(Attributes.ARBITERS, votersWithoutData);
+      // The voters are dedicated if none of them holds data, while other servers do.
     } else if (!voters.isEmpty()
         && votersWithoutData.equals(voters)
         && servers.stream().anyMatch(this::holdsData)) {

@@ -10,6 +10,8 @@ import java.util.Optional;
 /**
  * What a container runs. It is resolved once for each container, and every detector reads it.
  *
+ * @param type what it is for, such as a database or a gateway; empty if unknown
+ * @param technology the product in the catalog; empty if unknown
  * @param directness whether the image names it, or it is inferred from other signs
  * @param places where that is written
  */
@@ -68,6 +70,8 @@ public record ContainerProduct(
 
   /** Whether it is a store, broker or coordinator that can lose data or a quorum with a member. */
   public boolean isStateful() {
+    // Both must hold, because a stateful product can run in a role without data, such as a Consul
+    // agent.
     return technology.filter(Technology::stateful).isPresent()
         && type.filter(ComponentType::keepsState).isPresent();
   }

@@ -24,6 +24,10 @@ import java.util.stream.Stream;
  * Resolves the product of a container. An image of the catalog states it. For other images it is
  * inferred: from the program that starts, from variables that only a server is given, or from two
  * weak signs that agree. One weak sign proves nothing.
+ *
+ * <p>A container runs "own code" if it is built in the repository on a base image that is no
+ * server. A name is a client's if it has a word such as {@code exporter} or {@code backup}. A
+ * strong match identifies a technology without other evidence.
  */
 public final class ProductResolver {
   private static final Set<String> STORE_WORDS =
@@ -112,7 +116,8 @@ public final class ProductResolver {
   }
 
   private Optional<ContainerProduct> byProgram() {
-    // An unknown entry point may take "postgres" as the name of a driver.
+    // An unknown entry point may take "postgres" as the name of a driver. The address of such a
+    // server among the variables then shows that the container is a client.
     return ServerExecutables.server(container.words(), catalog)
         .filter(server -> container.hasEntryPoint() || !hasAddressOf(server))
         .or(
@@ -140,17 +145,17 @@ public final class ProductResolver {
       for (FingerprintMatch match : catalog.byEnvironmentVariable(variable.key())) {
         Technology technology = match.technology();
 
-        boolean isNamed =
+        boolean hasFittingName =
             isNamedLikeStore()
                 || (ProductFromNames.isNamedAfter(container.name(), technology)
                     && (isServerOnly(variable, match) || isMoreThanNamesake(technology)));
-        // A variable that only servers get needs one more sign. Any other needs a fitting name, and
-        // no sign of a client.
+        // Only stores and log servers are recognized by their variables. A variable that only
+        // servers get needs one more sign. Any other needs a fitting name, and no sign of a client.
         if (match.side() == ConnectionSide.SERVER
             && (technology.type().keepsState() || technology.type() == ComponentType.LOGGING)
             && (isServerOnly(variable, match)
-                ? isNamed || hasSecondSign(technology, variable)
-                : isNamed && !isClient(technology, variable.key()))) {
+                ? hasFittingName || hasSecondSign(technology, variable)
+                : hasFittingName && !isClient(technology, variable.key()))) {
           return inferred(technology, variable.at());
         }
       }
@@ -163,6 +168,8 @@ public final class ProductResolver {
     return match.strong()
         && match.side() == ConnectionSide.SERVER
         && !ProductFromNames.isSharedWithClients(variable.key())
+        // A variable that containers of other images get too, as from a common env file, says
+        // nothing about this one.
         && !container.sharedVariables().contains(variable.key());
   }
 
@@ -221,20 +228,22 @@ public final class ProductResolver {
   }
 
   /** Whether the name of the container or one of its ports points to the same technology. */
-  private boolean agrees(Technology technology, String image) {
+  private boolean agrees(Technology technology, String imageName) {
     // A workload that is called like its image adds no sign: "billing-kafka" may be a client.
     boolean repeatsImage =
-        container.name().contains(image)
-            && ProductFromNames.words(image).size() > 1
+        container.name().contains(imageName)
+            && ProductFromNames.words(imageName).size() > 1
             && technology.type().keepsState();
+    // It still counts if the image's name begins with the technology, as "kafka-custom" does.
     boolean isNameAgreeing =
         ProductFromNames.isNamedAfter(container.name(), technology)
             && !(repeatsImage
                 && !ProductFromNames.isNamedAfter(
-                    ProductFromNames.words(image).get(0), technology));
+                    ProductFromNames.words(imageName).get(0), technology));
     boolean hasDistinctivePort =
         technology.fingerprints().ports().stream()
             .anyMatch(number -> isDistinctive(number) && container.ports().contains(number));
+    // A container that has the address of such a server is its client, whatever its name.
     return !ProductFromNames.isClient(container.name())
         && (hasDistinctivePort
             || (isNameAgreeing && !hasAddressOf(technology) && isMoreThanNamesake(technology)));
@@ -245,6 +254,8 @@ public final class ProductResolver {
    * work on, so a name such as {@code etcd-guard} needs a port, a setting or a data volume, too.
    */
   private boolean isMoreThanNamesake(Technology technology) {
+    // Only the name of a store needs confirmation. A name denotes the store if that is its last
+    // noun, as in "orders-postgres".
     return !technology.type().keepsState()
         || ProductFromNames.denotes(container.name(), technology)
         || ProductFromNames.denotes(ProductFromNames.imageName(container.image()), technology)

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * A Redis Cluster as it is created.
  *
  * @param hosts its members, without ports
- * @param replicas of each primary
+ * @param replicas the number of replicas of each primary
  */
 public record RedisShards(List<String> hosts, int replicas, SourceLocation at) {
 

@@ -90,16 +90,16 @@ public final class RoleFromCommand {
   /**
    * The catalog id of the technology that a container runs.
    *
-   * @param image the catalog id of the technology that the image is recognized as
+   * @param imageTechnologyId the catalog id of the technology that the image is recognized as
    * @param reference the image with its tag
    * @param words the entry point and arguments; empty if the image decides
    */
-  public static String of(String image, String reference, List<String> words) {
+  public static String of(String imageTechnologyId, String reference, List<String> words) {
     String command = String.join(" ", words);
     // Removes the digest, and then everything up to the colon after the last slash.
     String tag = " tag=" + reference.replaceFirst("@.*", "").replaceFirst("^.*?(:(?!.*/)|$)", "");
     for (Role role : ROLES) {
-      if (role.image().equals(image) && role.command().matcher(command + tag).find()) {
+      if (role.image().equals(imageTechnologyId) && role.command().matcher(command + tag).find()) {
         return role.runs();
       }
     }
@@ -111,7 +111,7 @@ public final class RoleFromCommand {
         !programs.isEmpty()
             && (programs.stream().allMatch(RoleFromCommand::isClient)
                 || IDLE_SCRIPT.matcher(command).find());
-    return isTool ? TOOL : image;
+    return isTool ? TOOL : imageTechnologyId;
   }
 
   private static boolean isClient(List<String> program) {

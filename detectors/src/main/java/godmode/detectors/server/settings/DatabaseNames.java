@@ -27,6 +27,7 @@ public final class DatabaseNames {
     String prefix = address.key().replaceFirst("[^_.-]*$", "");
     List<RawSetting> candidates =
         allSettings.stream()
+            // A key of one word has no prefix that would tie other settings to it.
             .filter(setting -> !prefix.isEmpty() && setting.key().startsWith(prefix))
             .filter(setting -> setting.key().substring(prefix.length()).matches(NAME_KEY_REGEX))
             // Only a plain name counts, and no unresolved variable.

@@ -107,6 +107,7 @@ public final class FactsFromSettings {
   /** Parses a value as the type of the attribute. Several whole numbers are added. */
   private static Optional<?> parsed(Attribute<?> attribute, RawSetting effective, String unit) {
     // Rules compare keywords in lower case, and servers take them in any.
+    // The eviction policy, such as allkeys-lru, is a keyword although its type is a string.
     boolean isKeyword = attribute.type().isEnum() || attribute.equals(Attributes.EVICTION);
     String text = isKeyword ? effective.value().toLowerCase(Locale.ROOT) : effective.value();
     Optional<Integer> sum =
@@ -125,6 +126,8 @@ public final class FactsFromSettings {
               .map(ms -> Duration.ofMillis(ms.longValue()));
       // The catalog writes "?" for a value that cannot be read.
       default ->
+          // A text with an unresolved variable is unknown too, unless that only stands for the
+          // member's own address.
           Optional.of(text).filter(word -> !effective.hasUnknownParts() && !word.equals("?"));
     };
   }
@@ -145,6 +148,7 @@ public final class FactsFromSettings {
         && lines.stream().allMatch(line -> line.key().matches(".*\\.\\d+"))) {
       say(Attributes.PEERS, lines.size(), at);
     }
+    // PEERS is the length of the membership list; the first setting that gives it wins.
     if (has(Attributes.PEERS) || hosts.isEmpty()) {
       return;
     }

@@ -30,6 +30,7 @@ public final class ImageDefaults {
       defaults.add(new RawSetting("REDIS_AOF_ENABLED", "yes", at));
     }
     if (SAMPLE_KAFKA.matcher(image).matches()) {
+      // This is no real variable, but a marker that the server starts from the sample file.
       defaults.add(new RawSetting("SAMPLE_CONFIGURATION", "true", at));
     }
     return defaults;

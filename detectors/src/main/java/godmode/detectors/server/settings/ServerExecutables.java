@@ -53,6 +53,7 @@ public final class ServerExecutables {
    */
   public static Optional<Technology> server(List<String> command, TechnologyLookup catalog) {
     List<List<String>> programs = CommandParser.started(command);
+    // A Sentinel is started by Redis's program, but is no Redis server.
     if (command.isEmpty() || hasSentinel(programs)) {
       return Optional.empty();
     }
@@ -85,6 +86,7 @@ public final class ServerExecutables {
         .anyMatch(
             program ->
                 SENTINEL_PROGRAMS.contains(program.get(0))
+                    // With this switch, redis-cli only talks to a Sentinel.
                     || (!program.get(0).endsWith("-cli") && program.contains(SENTINEL_SWITCH)));
   }
 
