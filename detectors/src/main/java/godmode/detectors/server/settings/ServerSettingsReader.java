@@ -25,13 +25,20 @@ import java.util.stream.Stream;
  */
 public final class ServerSettingsReader {
   private final Technology technology;
+
+  /** The occurrences of each setting that the catalog describes, the strongest first. */
   private final Map<String, List<RawSetting>> settingsByCatalogKey = new LinkedHashMap<>();
+
+  /** The settings whose names the catalog does not know. */
   private final List<RawSetting> undescribedSettings = new ArrayList<>();
+
+  /** Collects the result. */
   private final FactsFromSettings facts = new FactsFromSettings();
 
   private ServerSettingsReader(Technology technology, List<RawSetting> rawSettings) {
     this.technology = technology;
     SettingNameIndex names = SettingNameIndex.of(technology);
+    // Some values hold further settings, as JAVA_OPTS does.
     List<RawSetting> withEmbedded = RawSettingParser.withEmbedded(rawSettings);
     for (RawSetting setting : withEmbedded) {
       names
@@ -40,7 +47,8 @@ public final class ServerSettingsReader {
           .orElse(undescribedSettings)
           .add(setting);
     }
-    // If variables with different prefixes set one key, only those with the strongest prefix count.
+    // If environment variables with different prefixes set one key, only those with the strongest
+    // prefix count, which has the lowest rank.
     for (List<RawSetting> occurrences : settingsByCatalogKey.values()) {
       Stream<RawSetting> variables = occurrences.stream().filter(RawSetting::isVariable);
       int bestRank = variables.mapToInt(setting -> names.rank(setting.key())).min().orElse(0);
@@ -56,6 +64,7 @@ public final class ServerSettingsReader {
         .forEach(
             pattern -> new SettingExtractor(technology.id(), keyedSettings).read(pattern, facts));
     applyMappings();
+    // Some settings can change the result in ways that are not computed; they make facts unknown.
     UnmodelledSettings.read(technology, withEmbedded, this::valueOf, facts);
   }
 
@@ -115,7 +124,13 @@ public final class ServerSettingsReader {
   private void recordRawValues(List<RawSetting> rawSettings, SourceLocation server) {
     settingsByCatalogKey.forEach(
         (key, occurrences) ->
-            facts.value(productSetting(key), occurrences.get(0).value(), "", occurrences.get(0)));
+            facts.value(
+                productSetting(key),
+                occurrences.get(0).value(),
+                /* unit= */ "",
+                occurrences.get(0)));
+    // Two kinds of markers can be among the settings. "Unseen" stands for the defaults of an image,
+    // chart or operator, and "unread" for the user's own settings that could not be read.
     rawSettings.stream()
         .filter(RawSetting::isUnseen)
         .forEach(
@@ -127,6 +142,7 @@ public final class ServerSettingsReader {
             setting -> facts.say(Attributes.UNREAD_CONFIGURATION, setting.value(), setting.at()));
     SourceLocation at =
         rawSettings.stream()
+            // A marker for unseen defaults is no configuration of the user.
             .filter(setting -> !setting.isUnseen())
             .min(Comparator.comparing(RawSetting::isVariable))
             .map(RawSetting::at)
@@ -163,6 +179,12 @@ public final class ServerSettingsReader {
     }
   }
 
+  /**
+   * Derives one attribute from a setting.
+   *
+   * @param valueMapping the attribute's value for each value of the setting; empty if the setting's
+   *     value is taken as it is
+   */
   private void applyMapping(
       DocumentedSetting setting,
       String attributeName,
@@ -171,13 +193,16 @@ public final class ServerSettingsReader {
     Attribute<?> attribute = Attributes.named(attributeName).orElseThrow();
     RawSetting first = occurrences.get(0);
     if (!valueMapping.isEmpty() && first.hasUnknownParts()) {
+      // A value with a placeholder cannot be looked up; "?" records the attribute as unreadable.
       facts.value(attribute, "?", setting.unit(), first);
     } else if (!valueMapping.isEmpty()) {
       valueMapping.entrySet().stream()
           .filter(entry -> BooleanSettingParser.isSame(first.value(), entry.getKey()))
           .forEach(entry -> facts.value(attribute, entry.getValue(), setting.unit(), first));
     } else if (attribute.equals(Attributes.PEERS) && setting.key().endsWith("*")) {
-      facts.members(occurrences); // Each line, such as server.1, names one member.
+      // A key that ends with a star stands for numbered lines, such as server.1, each of which
+      // names one member.
+      facts.members(occurrences);
     } else if (!first.value().strip().equals("-1")) { // -1 means that another setting decides.
       facts.value(attribute, first.value(), setting.unit(), first);
     }

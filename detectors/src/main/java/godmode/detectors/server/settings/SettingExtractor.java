@@ -59,6 +59,7 @@ record SettingExtractor(String technology, List<Map.Entry<String, RawSetting>> s
       }
       groups.addAll(groups(List.of(match.get())));
     }
+    // A forbidden setting may refer to the groups as $1, so they are quoted for use in a pattern.
     List<String> quoted = groups.stream().map(Pattern::quote).toList();
     return pattern.without().stream()
             .anyMatch(
@@ -95,7 +96,10 @@ record SettingExtractor(String technology, List<Map.Entry<String, RawSetting>> s
       int matchCount,
       RawSetting setting,
       FactsFromSettings facts) {
+    // A pattern is marked as inferred if its result follows from an omission.
     InferenceLevel inference = pattern.inferred() ? InferenceLevel.INFERRED : InferenceLevel.STATED;
+    // "Says" maps attributes, or raw settings, to their resulting values. In these, $1 is the first
+    // group and $# the number of matches.
     pattern
         .says()
         .forEach(

@@ -32,9 +32,11 @@ public final class StorePurposeDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (BuildModule module : repository.of(BuildModule.class)) {
       for (Technology technology : catalog.all()) {
+        // The catalog maps each use, such as "queue", to the libraries that show it.
         for (Map.Entry<String, java.util.List<String>> use :
             technology.spelling().usedAs().entrySet()) {
           module.dependencies().stream()
+              // Dependencies for tests or the build say nothing about the running application.
               .filter(Dependency::runs)
               .filter(dependency -> use.getValue().contains(dependency.coordinate()))
               .findFirst()
@@ -50,6 +52,7 @@ public final class StorePurposeDetector implements Detector {
       String use,
       Dependency dependency,
       EvidenceSink sink) {
+    // A dependency holds in every deployment, so it is tied to no particular environment.
     Evidence.Source source =
         new Evidence.Source(module.folder(), SourceFileKind.APPLICATION, Environment.DEFAULT);
     ObservedValue<String> observed =

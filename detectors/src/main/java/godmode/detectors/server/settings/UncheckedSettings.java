@@ -44,7 +44,8 @@ final class UncheckedSettings {
     List<RawSetting> unchecked =
         undescribed.stream()
             .filter(setting -> RELEVANT_WORD.matcher(setting.key()).find())
-            .filter(setting -> !setting.key().contains("$")) // a line of a script
+            // A key with a dollar sign is a line of a script, and no setting.
+            .filter(setting -> !setting.key().contains("$"))
             .filter(setting -> !ADDRESS_OR_CREDENTIAL.matcher(setting.key()).matches())
             .filter(
                 setting ->

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds the written settings that a product's replication profile lists as not modelled.
+ * Finds the written settings that the catalog lists as not modelled for a product: they can change
+ * the result of the failure analysis, but their effect is not computed.
  *
  * <p>Images, charts and operators put prefixes of their own before a key, and write {@code
  * journalSyncData} as {@code JOURNAL_SYNC_DATA}. A key therefore matches after any prefix, whatever
@@ -45,9 +46,11 @@ final class UnmodelledSettings {
       Pattern key =
           PATTERNS_BY_KEY.computeIfAbsent(unmodelled.key(), UnmodelledSettings::spellings);
       for (RawSetting setting : settings) {
+        // The catalog can name harmless values, and other settings that cancel the effect.
         if (key.matcher(setting.key()).find()
             && hasEffect(setting, unmodelled)
             && !unmodelled.isExcepted(valueOf)) {
+          // Each attribute that the setting can change gets a marker, which makes it unknown.
           unmodelled
               .changes()
               .forEach(changed -> facts.say(changed.unmodelled(), setting.key(), setting.at()));
@@ -69,6 +72,7 @@ final class UnmodelledSettings {
             .matcher(key)
             .replaceAll("")
             .chars()
+            // A star in the catalog's key stands for any text.
             .mapToObj(letter -> letter == '*' ? ".{0,200}" : Character.toString(letter))
             .collect(Collectors.joining("[-_.]{0,2}"));
     // A single word must be the whole key; longer keys may follow a prefix.

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
  *
  * @param technology catalog id of the broker
  * @param server host and port that the command talks to; empty where it does not say
+ * @param properties its number of partitions and its replication factor, where they are given
+ * @param at the line of the command
  */
 public record CreatedTopic(
     String technology,
@@ -26,7 +28,9 @@ public record CreatedTopic(
   /**
    * A command-line tool that creates topics. The options are regular expressions.
    *
+   * @param technology the catalog ID of its broker
    * @param call matches the command with all its options
+   * @param beforeName matches what precedes the name of the topic
    */
   private record Tool(
       String technology,

@@ -98,6 +98,7 @@ public final class TopicsInJvmCodeDetector implements Detector {
 
   /** Where the topics of a file in any language are stated. */
   public static EvidenceSink.Scoped sinkOf(SourceFile file, EvidenceSink sink) {
+    // Code holds in every deployment, so it is tied to no particular environment.
     return sink.of(
         ID, new Evidence.Source(file.path(), SourceFileKind.APPLICATION, Environment.DEFAULT));
   }
@@ -107,6 +108,7 @@ public final class TopicsInJvmCodeDetector implements Detector {
       String technology, String name, int replicas, SourceLocation at, EvidenceSink.Scoped sink) {
     ObservedValue<Integer> observed =
         ObservedValue.stated(Attributes.REPLICATION_FACTOR, replicas, at);
+    // "tech:" stands for whichever component runs that product.
     sink.stated(new ChannelSeen("tech:" + technology, name, List.of(observed)), at);
   }
 
@@ -116,6 +118,7 @@ public final class TopicsInJvmCodeDetector implements Detector {
       String linePrefix = text.substring(text.lastIndexOf('\n', match.start()) + 1, match.start());
       Optional<String> name = name(match.group("name"), text);
       int replicas = Integer.parseInt(match.group("replicas"));
+      // Zero is no real replication factor, and a call in a comment creates nothing.
       if (name.isPresent() && replicas > 0 && !COMMENT_START.matcher(linePrefix).matches()) {
         long precedingLines =
             text.chars().limit(match.start("replicas")).filter(c -> c == '\n').count();

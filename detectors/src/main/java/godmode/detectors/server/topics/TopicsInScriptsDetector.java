@@ -32,6 +32,7 @@ public final class TopicsInScriptsDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (SourceFile file : repository.files().ending(List.of("sh", "bash"))) {
       if (!TestFolders.isIn(file.path())) {
+        // A script is tied to no particular environment.
         EvidenceSink.Scoped scopedSink =
             sink.of(
                 id(),
@@ -54,6 +55,7 @@ public final class TopicsInScriptsDetector implements Detector {
         Stream.of("command", "args")
             .flatMap(field -> container.at(field).map(ConfigNode::items).orElse(List.of()).stream())
             .toList();
+    // An argument with a space is a whole script, as after "sh -c".
     List<ConfigNode> scripts = words.stream().filter(word -> word.written().contains(" ")).toList();
     scripts.forEach(script -> report(script.written(), script.textPlace(), scopedSink));
     if (scripts.isEmpty() && !words.isEmpty()) {
@@ -64,6 +66,7 @@ public final class TopicsInScriptsDetector implements Detector {
 
   private static void report(String text, SourceLocation start, EvidenceSink.Scoped scopedSink) {
     for (CreatedTopic topic : CreatedTopic.in(text, start)) {
+      // "tech:" stands for whichever component runs that product.
       String broker = "tech:" + topic.technology();
       scopedSink.stated(new ChannelSeen(broker, topic.name(), topic.properties()), topic.at());
     }

@@ -16,14 +16,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Collects the facts about a server that the upgrade guide of its product asks for. */
+/**
+ * Collects the facts about a server that the upgrade guide of its product asks for. The guide is
+ * the catalog's description of which changes of version or settings a server's stored data does not
+ * survive.
+ */
 public final class ServerFacts {
+
+  /** In a default of the guide, this stands for the host name of the server. */
   private static final String HOSTNAME_PLACEHOLDER = "{hostname}";
+
   private static final UpgradeGuide NO_GUIDE =
       new UpgradeGuide(List.of(), List.of(), Map.of(), Map.of(), List.of(), Map.of(), List.of());
 
   private final Technology technology;
   private final UpgradeGuide guide;
+
+  /** The facts by name, such as {@link Server#VERSION} or a setting of the guide. */
   private final Map<String, Server.Fact> facts = new HashMap<>();
 
   public ServerFacts(Technology technology) {
@@ -56,6 +65,8 @@ public final class ServerFacts {
     String tag = tagAndDigest.replaceFirst("@.*$", "");
     // A tag such as "latest" may bring another version whenever it or its digest changes.
     put(Server.VERSION, FieldValue.unknown(tagAndDigest.replaceFirst("^latest", "")), at);
+    // The guide derives facts from the image's name and tag, including the version if the tag has
+    // one.
     guide
         .factsOf(repository + ":" + tag)
         .forEach((name, value) -> put(name, FieldValue.of(value), at));
@@ -88,6 +99,8 @@ public final class ServerFacts {
    * @param settings highest precedence first
    */
   public Server with(List<RawSetting> settings, SourceLocation at) {
+    // Some values hold further settings, as JAVA_OPTS does. They are not parsed if the guide asks
+    // for none.
     List<RawSetting> allSettings =
         guide.settings().isEmpty() ? List.of() : RawSettingParser.withEmbedded(settings);
     boolean isPartlyUnread = allSettings.stream().anyMatch(RawSetting::isUnread);
@@ -98,7 +111,9 @@ public final class ServerFacts {
       FieldValue defaultValue = byDefault(setting);
       // Settings that cannot be read may override the default, but are no sign that it changes.
       FieldValue valueIfUnset =
-          isPartlyUnread ? new FieldValue("", defaultValue.compared(), false) : defaultValue;
+          isPartlyUnread
+              ? new FieldValue(/* shown= */ "", defaultValue.compared(), /* isKnown= */ false)
+              : defaultValue;
       allFacts.put(
           setting.name(),
           configured
@@ -120,10 +135,11 @@ public final class ServerFacts {
   }
 
   private FieldValue byDefault(UpgradeGuide.Setting setting) {
+    // A fact of that name is a default of the image, which overrides that of the product.
     String text = text(setting.name()).isEmpty() ? setting.byDefault() : text(setting.name());
     String host = text(Server.HOSTNAME);
     return text.contains(HOSTNAME_PLACEHOLDER) && host.isEmpty()
-        ? FieldValue.unknown("")
+        ? FieldValue.unknown(/* expression= */ "")
         : setting.value(text.replace(HOSTNAME_PLACEHOLDER, host));
   }
 

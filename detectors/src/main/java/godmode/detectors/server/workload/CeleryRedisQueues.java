@@ -15,12 +15,14 @@ public final class CeleryRedisQueues {
    */
   public static List<ObservedValue<String>> in(List<RawSetting> settings) {
     return settings.stream()
+        // The key may have a prefix and doubled underscores, as in AIRFLOW__CELERY__BROKER_URL.
         .filter(setting -> setting.key().matches("\\w*CELERY_+BROKER(_URL)?"))
         .filter(setting -> setting.value().matches("rediss?://.*"))
         .limit(1)
         .flatMap(
             broker ->
-                // The URL does not tell which of the two compatible products answers.
+                // The URL does not tell which of the two compatible products answers, so both
+                // uses-redis.as and uses-valkey.as get the value "queue".
                 Stream.of("uses-redis", "uses-valkey")
                     .map(
                         store ->

@@ -37,8 +37,11 @@ public record DataDirectory(String path, String declared) {
   /**
    * One line of the table.
    *
-   * @param fromVersion the first major version to which the row applies
-   * @param belowVersion the first major version to which it does not apply any more
+   * @param images the names of the images, without registry and tag
+   * @param fromVersion the first major version to which the row applies; {@code NO_VERSION} for no
+   *     lower bound
+   * @param belowVersion the first major version to which it does not apply any more; {@code
+   *     NO_VERSION} for no upper bound
    * @param settings the variables and options that change the directory
    * @param refusedMounts the folders that must not be mounted, or the image does not start
    * @param requiredVariable if present, the row counts only if the name of a variable matches it
@@ -80,6 +83,7 @@ public record DataDirectory(String path, String declared) {
     }
 
     boolean isFor(String image, int version) {
+      // An image without a version can only match a row that holds for all versions.
       boolean isVersionDecidable =
           version != NO_VERSION || (fromVersion == NO_VERSION && belowVersion == NO_VERSION);
       return isVersionDecidable
@@ -127,7 +131,7 @@ public record DataDirectory(String path, String declared) {
    */
   public record Candidates(List<DataDirectory> directories, boolean isComplete) {
     /** An image that is not in the table. */
-    public static final Candidates NONE = new Candidates(List.of(), false);
+    public static final Candidates NONE = new Candidates(List.of(), /* isComplete= */ false);
   }
 
   /**
@@ -139,7 +143,8 @@ public record DataDirectory(String path, String declared) {
   public static Candidates candidates(
       String image, Map<String, String> environment, List<String> command, List<String> mounted) {
     if (version(image) != NO_VERSION) {
-      return new Candidates(of(image, environment, command).stream().toList(), true);
+      return new Candidates(
+          of(image, environment, command).stream().toList(), /* isComplete= */ true);
     }
     String name = name(image);
     List<Row> rows = rows(name, environment);
@@ -163,6 +168,7 @@ public record DataDirectory(String path, String declared) {
       Optional<String> override =
           Optional.ofNullable(environment.get(setting)).or(() -> option(setting, command));
       if (override.isPresent()) {
+        // Removes trailing slashes, except that of the root.
         String value = override.get().replaceFirst("(?<=.)/+$", "");
         return value.matches("/[\\w./@-]*")
             ? Optional.of(new DataDirectory(value, declared))
@@ -189,6 +195,7 @@ public record DataDirectory(String path, String declared) {
   public boolean isIn(String folder) {
     // The image's own volume below the mount gets an anonymous volume, which hides the mounted one.
     boolean isShadowed = declared.startsWith(folder + "/");
+    // A mount inside the data directory counts too, since it may hold the part that matters.
     return !isShadowed && (isBelow(path, folder) || isBelow(folder, path));
   }
 
@@ -215,6 +222,8 @@ public record DataDirectory(String path, String declared) {
     List<String> parts = Arrays.asList(withoutTag.split("/", -1));
     boolean hasRegistry = parts.size() > 1 && parts.get(0).matches("localhost|.*[.:].*");
     String name = String.join("/", hasRegistry ? parts.subList(1, parts.size()) : parts);
+    // Official images may be written with "library/", and Bitnami's other repositories have the
+    // same layout.
     return name.replaceFirst("^library/", "").replaceFirst("^bitnami(legacy|secure)/", "bitnami/");
   }
 
@@ -235,6 +244,7 @@ public record DataDirectory(String path, String declared) {
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
+          // The header line starts with the name of the first column.
           .filter(line -> !line.startsWith("#") && !line.startsWith("images\t"))
           .map(Row::of)
           .toList();

@@ -58,6 +58,7 @@ public final class JobLibraries {
     String line = String.join(" ", command);
     return libraryIn(PROGRAM, line, at)
         .map(ObservedValue::value)
+        // Another program of Celery, such as beat, is marked as a tool that runs no jobs.
         .map(
             library ->
                 library.equals("celery") && !CELERY_WORKER.matcher(line).find()

@@ -61,6 +61,8 @@ public final class LoopbackAdvertisedAddresses {
    */
   public static Optional<ObservedValue<String>> unreachable(
       String technology, List<RawSetting> settings, Set<Integer> ports) {
+    // Without ports, no client connects from elsewhere. MongoDB advertises the hosts of its replica
+    // set instead of a setting.
     if (technology.equals("mongodb") && !ports.isEmpty()) {
       return replicaSet(settings);
     }
@@ -108,6 +110,7 @@ public final class LoopbackAdvertisedAddresses {
   /** Of several listeners, the one that has the port at which clients connect. */
   private static Optional<ObservedValue<String>> listener(
       RawSetting advertised, List<RawSetting> settings, Set<Integer> ports) {
+    // Without a setting for the bound listeners, they are taken to be the advertised ones.
     String boundListeners =
         settings.stream()
             .filter(setting -> key(setting).matches("(kafka\\.)?(cfg\\.)?listeners"))

@@ -48,6 +48,7 @@ public final class MemorySizes {
           case "m", "mb", "Mi", "MB" -> 1024 * 1024;
           case "g", "gb", "Gi", "GB" -> 1024 * 1024 * 1024;
           case "t", "tb", "Ti", "TB" -> 1024L * 1024 * 1024 * 1024;
+          // An unknown unit gives the size 0, which is rejected below.
           default -> 0;
         };
     BigDecimal size = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(bytesPerUnit));
@@ -74,6 +75,7 @@ public final class MemorySizes {
               .matches();
       Optional<Integer> size =
           heap.find()
+              // The JVM means binary units in either case, and the lower case selects those.
               ? mebibytes(heap.group(1).toLowerCase(Locale.ROOT))
               : isCacheSize ? mebibytes(withUnit(setting)) : Optional.empty();
       if (size.isPresent()) {

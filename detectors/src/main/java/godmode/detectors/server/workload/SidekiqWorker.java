@@ -67,6 +67,7 @@ public final class SidekiqWorker {
         repository.files().ending("yml").stream()
             .filter(it -> it.path().equals(folder + "config/sidekiq.yml"))
             .findFirst();
+    // Initializers and libraries are where an application switches on reliable fetching.
     List<SourceFile> rubyFiles =
         repository.files().ending("rb").stream()
             .filter(
@@ -78,7 +79,13 @@ public final class SidekiqWorker {
     settings.add(
         configuration
             .flatMap(SidekiqWorker::queues)
-            .orElse(new Setting(HandlerOption.CHANNEL, "default", true, "", gemLocation)));
+            .orElse(
+                new Setting(
+                    HandlerOption.CHANNEL,
+                    "default",
+                    /* isDefault= */ true,
+                    /* change= */ "",
+                    gemLocation)));
     acknowledgment(module, gemLocation, rubyFiles).ifPresent(settings::add);
     settings.add(
         configuration
@@ -87,28 +94,34 @@ public final class SidekiqWorker {
                 new Setting(
                     HandlerOption.ATTEMPTS,
                     String.valueOf(DEFAULT_RETRIES + 1),
-                    true,
-                    "",
+                    /* isDefault= */ true,
+                    /* change= */ "",
                     gemLocation)));
     settings.add(
         new Setting(
             HandlerOption.ON_THROW,
             EnumSpelling.of(HandlerOption.OnThrow.REDELIVER),
-            true,
-            "",
+            /* isDefault= */ true,
+            /* change= */ "",
             gemLocation));
-    settings.add(new Setting(HandlerOption.DEAD_LETTER, "the Dead set", true, "", gemLocation));
+    settings.add(
+        new Setting(
+            HandlerOption.DEAD_LETTER,
+            "the Dead set",
+            /* isDefault= */ true,
+            /* change= */ "",
+            gemLocation));
     return new Handler(
         owner,
-        "Sidekiq",
+        /* name= */ "Sidekiq",
         new Handler.Trigger(
             Handler.TriggerKind.MESSAGE,
-            "Sidekiq jobs",
-            "technology:redis",
-            "sidekiq",
+            /* function= */ "Sidekiq jobs",
+            /* broker= */ "technology:redis",
+            /* library= */ "sidekiq",
             new HandlerOptions(settings),
             gemLocation),
-        List.of(),
+        /* effects= */ List.of(),
         new Handler.AfterFailure(Handler.Ending.THROWS, Optional.empty()));
   }
 
@@ -118,14 +131,15 @@ public final class SidekiqWorker {
     for (SourceFile file : rubyFiles) {
       String text = file.text().orElse("");
       Matcher call = RELIABLE_FETCH.matcher(text);
+      // The search for the word only spares most files the pattern.
       if (text.contains("_fetch!") && call.find()) {
         SourceLocation location = ModuleCode.place(file, text, call.start(1));
         return Optional.of(
             new Setting(
                 HandlerOption.ACKNOWLEDGES,
                 EnumSpelling.of(Acknowledgement.ON_RETURN),
-                false,
-                "",
+                /* isDefault= */ false,
+                /* change= */ "",
                 location));
       }
     }
@@ -138,7 +152,7 @@ public final class SidekiqWorker {
             new Setting(
                 HandlerOption.ACKNOWLEDGES,
                 EnumSpelling.of(Acknowledgement.ON_DELIVERY),
-                true,
+                /* isDefault= */ true,
                 advice,
                 gemLocation));
   }
@@ -166,7 +180,11 @@ public final class SidekiqWorker {
             .collect(Collectors.joining(","));
     return Optional.of(
         new Setting(
-            HandlerOption.CHANNEL, names, false, "", ModuleCode.place(file, text, key.start())));
+            HandlerOption.CHANNEL,
+            names,
+            /* isDefault= */ false,
+            /* change= */ "",
+            ModuleCode.place(file, text, key.start())));
   }
 
   private static Optional<Setting> attempts(SourceFile file) {
@@ -181,8 +199,8 @@ public final class SidekiqWorker {
                     HandlerOption.ATTEMPTS,
                     // The first attempt is not a retry.
                     String.valueOf(Integer.parseInt(match.group(1)) + 1),
-                    false,
-                    "",
+                    /* isDefault= */ false,
+                    /* change= */ "",
                     ModuleCode.place(file, text, match.start())));
   }
 }

@@ -37,9 +37,11 @@ public final class StorageKindResolver {
    * The storage of a product that keeps data, or the statement that it depends on a version that is
    * not named; empty if the volumes do not show it.
    *
-   * @param imageDirectories where its image may keep data
+   * @param imageDirectories where its image may keep data: one directory for each version that it
+   *     may be
    * @param isConfigured whether a file of settings may name another directory
    * @param likelyVolume the volume that holds the data if its directory is not known
+   * @param container where the container is defined
    */
   public static Optional<ObservedValue<?>> of(
       List<RawSetting> settings,
@@ -72,7 +74,8 @@ public final class StorageKindResolver {
                 .distinct()
                 .count()
             > 1;
-    // A version that is not in the table may use the volume that the others miss.
+    // A version that is not in the table may use the durable volume that the known ones miss. The
+    // storage is only a default if no volume covers their directory.
     boolean mayBeUsed =
         !imageDirectories.isComplete()
             && likelyVolume.filter(volume -> volume.kind().survivesRestart()).isPresent()
@@ -148,7 +151,7 @@ public final class StorageKindResolver {
     List<String> folders = ConfiguredDataDirectories.in(settings).stream().distinct().toList();
     // A folder with a variable is unknown, and one for logs is not the data directory.
     return folders.size() == 1 && !folders.get(0).matches(".*(\\$|/log(s|/|$)).*")
-        ? Optional.of(new DataDirectory(folders.get(0), ""))
+        ? Optional.of(new DataDirectory(folders.get(0), /* declared= */ ""))
         : Optional.empty();
   }
 
@@ -168,6 +171,8 @@ public final class StorageKindResolver {
       onDisk.ifPresent(facts::add);
     } else {
       onDisk
+          // A marker for an unknown storage is dropped, since the server writes nothing to it
+          // anyway.
           .filter(fact -> fact.value() instanceof Storage)
           .map(StorageKindResolver::unused)
           .ifPresent(facts::add);
@@ -179,6 +184,7 @@ public final class StorageKindResolver {
       SourceLocation location = facts.get(0).at();
       directory
           .get()
+          // A directory with the container's name in it is no fixed place for a volume.
           .filter(dataDirectory -> !dataDirectory.isNamedAfterContainer())
           .ifPresent(
               dataDirectory ->
@@ -210,6 +216,7 @@ public final class StorageKindResolver {
   /** The fact that its settings keep the product from writing to disk, whatever is mounted. */
   public static Optional<ObservedValue<Storage>> inMemory(
       Technology technology, List<RawSetting> settings, SourceLocation container) {
+    // NATS stores nothing without JetStream; for every other product the first test is false.
     if (!NatsJetStreamCheck.storesMessages(Optional.of(technology), () -> settings)
         || lacksPersistenceSetting(technology, settings)) {
       return Optional.of(ObservedValue.byDefault(Attributes.STORAGE, Storage.MEMORY, container));
@@ -239,6 +246,8 @@ public final class StorageKindResolver {
         && settings.stream()
             .noneMatch(
                 setting ->
+                    // A marker for the unseen defaults of an image or chart means that these may
+                    // set it.
                     setting.isUnseen()
                         || (setting.key().matches("(?i)(.*_)?persistence")
                             && !setting.value().equals("false")));
