@@ -25,7 +25,11 @@ public final class BuiltModules {
 
   private BuiltModules() {}
 
-  /** Asks for the facts of each module that can run, once. */
+  /**
+   * Asks for the facts of each module that can run, once.
+   *
+   * @param factsOf computes the facts about a module's code
+   */
   public static void report(
       ParsedRepository repository,
       TechnologyLookup catalog,
@@ -44,6 +48,8 @@ public final class BuiltModules {
                 // A job built from the module runs another command, such as a migration, and not
                 // its service.
                 .filter(build -> !project.identity(container).isJob())
+                // If no module is known to be built into the image, the one in the build context is
+                // taken.
                 .flatMap(
                     build ->
                         modules
@@ -53,17 +59,18 @@ public final class BuiltModules {
                 .orElse(List.of());
         project
             .evidenceSinks(SERVICE_DETECTOR_ID, sink, container)
-            .forEach(containerSink -> state(container.name(), facts, containerSink));
+            .forEach(containerSink -> reportFacts(container.name(), facts, containerSink));
       }
     }
     for (Module module : modules.startable()) {
       Evidence.Source source =
           new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT);
-      state(module.id(), cachedFactsOf.apply(module), sink.of(MODULE_DETECTOR_ID, source));
+      reportFacts(module.id(), cachedFactsOf.apply(module), sink.of(MODULE_DETECTOR_ID, source));
     }
   }
 
-  private static void state(String owner, List<ObservedValue<?>> facts, EvidenceSink.Scoped sink) {
+  private static void reportFacts(
+      String owner, List<ObservedValue<?>> facts, EvidenceSink.Scoped sink) {
     facts.forEach(fact -> sink.stated(new Claim.AttributeSeen(owner, fact), fact.at()));
   }
 }

@@ -73,7 +73,8 @@ public final class ComposeConnectionDetector implements Detector {
             .isPresent();
     if (isOtherServer && reportedServices.add(serviceName)) {
       containerSink.stated(
-          new ConnectionSeen(from.name(), serviceName, ConnectionKind.DEPENDENCY, "", List.of()),
+          new ConnectionSeen(
+              from.name(), serviceName, ConnectionKind.DEPENDENCY, /* protocol= */ "", List.of()),
           at);
     }
   }
@@ -118,6 +119,8 @@ public final class ComposeConnectionDetector implements Detector {
                     new ComponentSeen(
                         target.name(),
                         Optional.of(ComponentType.LOGGING),
+                        // Only the fluentd driver names a product; gelf and syslog are mere
+                        // protocols.
                         Optional.of(protocol).filter("fluentd"::equals),
                         ExistenceEvidenceKind.DEPLOYED),
                     at);
@@ -137,8 +140,13 @@ public final class ComposeConnectionDetector implements Detector {
         .ifPresent(
             port ->
                 containerSink.stated(
+                    // The name "actor:user" stands for the users of the system.
                     new ConnectionSeen(
-                        "actor:user", container.name(), ConnectionKind.USER, "", List.of()),
+                        "actor:user",
+                        container.name(),
+                        ConnectionKind.USER,
+                        /* protocol= */ "",
+                        List.of()),
                     port.place()));
   }
 }

@@ -37,7 +37,11 @@ final class ComposeMounts {
         String path = folder.written().replaceFirst(":.*$", "");
         // Memory inside a volume is for scratch files; the data around it stays on the volume.
         if (mounts.stream().noneMatch(other -> (path + "/").startsWith(other.path() + "/"))) {
-          mounts.add(mount(new ComposeMount("tmpfs", "", path, "", folder.place()), project));
+          mounts.add(
+              mount(
+                  new ComposeMount(
+                      "tmpfs", /* source= */ "", path, /* folder= */ "", folder.place()),
+                  project));
         }
       }
     }
@@ -47,14 +51,21 @@ final class ComposeMounts {
               config.target(),
               config.source(),
               Mount.Kind.CONFIGURATION,
-              Optional.empty(),
+              /* storage= */ Optional.empty(),
               config.place()));
     }
     // The volumes of another container may be mounted anywhere.
     service
         .tree()
         .at("volumes_from")
-        .map(from -> new Mount("/", "", Mount.Kind.UNREADABLE, Optional.empty(), from.place()))
+        .map(
+            from ->
+                new Mount(
+                    "/",
+                    /* source= */ "",
+                    Mount.Kind.UNREADABLE,
+                    /* storage= */ Optional.empty(),
+                    from.place()))
         .ifPresent(mounts::add);
     return mounts;
   }
@@ -72,6 +83,8 @@ final class ComposeMounts {
     // Programs keep their state in /var/lib, but /var/lib/docker is mounted by monitoring agents.
     boolean isInStateFolder =
         mount.path().startsWith("/var/lib/") && !mount.path().startsWith("/var/lib/docker");
+    // Only a named volume counts, and only at a path where a store can keep data, unlike a single
+    // file. Outside /var/lib, its path or its name must contain a word for data.
     return mount.kind() == Mount.Kind.VOLUME
         && !mount.source().isEmpty()
         && mount.mayHoldStoreData()
@@ -95,10 +108,16 @@ final class ComposeMounts {
         project.volumes().stream()
             .filter(it -> kind == Mount.Kind.VOLUME && it.key().equals(mount.source()))
             .filter(it -> it.value().entries().isEmpty())
-            .map(it -> ConfigNode.scalar(mount.place(), mount.source(), false))
+            .map(it -> ConfigNode.scalar(mount.place(), mount.source(), /* quoted= */ false))
             .findFirst();
     return new Mount(
-        path, mount.source(), "", kind, Optional.of(volume), nodeLocalVolume, mount.place());
+        path,
+        mount.source(),
+        /* subPath= */ "",
+        kind,
+        Optional.of(volume),
+        nodeLocalVolume,
+        mount.place());
   }
 
   private static Storage storage(ComposeMount mount, ComposeProject project) {

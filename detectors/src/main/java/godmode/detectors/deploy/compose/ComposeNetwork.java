@@ -28,7 +28,11 @@ final class ComposeNetwork implements Network {
   private final AnalyzedComposeProject project;
   private final ParsedRepository repository;
   private final TechnologyLookup catalog;
+
+  /** Knows which variables several containers get from one block or file; created on first use. */
   private @Nullable SharedVariableBlocks sharedVariables;
+
+  /** The container names of the members of each store cluster; computed on first use. */
   private @Nullable List<List<String>> clusterMemberNames;
 
   ComposeNetwork(
@@ -48,7 +52,10 @@ final class ComposeNetwork implements Network {
     return addressedBy(container(client));
   }
 
-  /** Needs no units, so the products of containers can be inferred from their clients. */
+  /**
+   * Returns the hosts in a container's settings. This needs no deployed units, so the products of
+   * containers can be inferred from their clients.
+   */
   List<AddressedHost> addressedBy(Container client) {
     return AddressedHost.in(
         client.settings(), (setting, address) -> destination(client, setting, address), catalog);
@@ -62,11 +69,14 @@ final class ComposeNetwork implements Network {
         project
             .named(address.host())
             .or(
+                // A browser, and the name host.docker.internal, reach the Docker host, and so the
+                // container that publishes that port.
                 () ->
                     isUsedByBrowser || address.host().equals("host.docker.internal")
                         ? project.listening("localhost:" + address.port())
                         : Optional.empty());
-    // Neither its own address nor a setting that is meant for others shows a connection.
+    // Its own address shows no connection. Nor does a setting that it has only because several
+    // containers share a file.
     if (target.filter(it -> it.name().equals(client.name())).isPresent()
         || project.isForOthers(client, setting)) {
       return Optional.empty();
@@ -82,6 +92,12 @@ final class ComposeNetwork implements Network {
             .orElseGet(() -> AddressedHost.Destination.external(address)));
   }
 
+  /**
+   * Whether the client may never use the address: it only shares a block of variables with other
+   * programs, or its code ignores the variable.
+   *
+   * @param clientHosts all hosts that the client addresses
+   */
   @Override
   public synchronized boolean isUnproven(
       DeployedUnit client, AddressedHost host, List<AddressedHost> clientHosts) {
@@ -92,6 +108,10 @@ final class ComposeNetwork implements Network {
         || sharedVariables.isIgnored(container(client), host, clientHosts);
   }
 
+  /**
+   * Counts how many members of the host's cluster the client addresses; empty if the host is in no
+   * cluster.
+   */
   @Override
   public synchronized Optional<Integer> knownMembers(
       AddressedHost host, List<AddressedHost> clientHosts) {
@@ -116,7 +136,10 @@ final class ComposeNetwork implements Network {
                         .count());
   }
 
-  /** A ready-made product may find the primary by means that its settings do not show. */
+  /**
+   * Tells whether the client's own code knows only one member of a cluster. A ready-made product,
+   * which has a technology, may find the primary by means that its settings do not show.
+   */
   @Override
   public ClientFailover.Endpoint endpoint(
       DeployedUnit client, AddressedHost host, List<AddressedHost> clientHosts) {

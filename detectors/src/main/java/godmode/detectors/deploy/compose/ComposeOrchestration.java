@@ -105,7 +105,10 @@ final class ComposeOrchestration {
     boolean overlaps = order.filter(it -> it.written().equals("start-first")).isPresent();
     Optional<ConfigNode> parallelism = tree.get("deploy.update_config.parallelism");
     Optional<Long> batchSize =
+        // By default, Swarm replaces one container at a time. Compose replaces all, which a batch
+        // size of 0 stands for.
         parallelism.isEmpty() ? Optional.of(isSwarm ? 1L : 0L) : parallelism.get().number();
+    // With start-first, the new container runs before the old one stops, so none is missing.
     Optional<Integer> stoppedAtOnce =
         overlaps
             ? Optional.of(0)
@@ -133,17 +136,21 @@ final class ComposeOrchestration {
   }
 
   private static <T> ObservedValue<T> observed(
-      Attribute<T> attribute, T value, Optional<ConfigNode> field, SourceLocation service) {
+      Attribute<T> attribute, T value, Optional<ConfigNode> field, SourceLocation serviceLocation) {
     return field
         .map(written -> ObservedValue.stated(attribute, value, written.place()))
-        .orElseGet(() -> ObservedValue.byDefault(attribute, value, service));
+        .orElseGet(() -> ObservedValue.byDefault(attribute, value, serviceLocation));
   }
 
   /** Compose only waits for a health check; Swarm also replaces a task that fails it. */
   private Probes probes(Container container) {
     Optional<Probes.Probe> check =
         container.service().tree().at("healthcheck").flatMap(ComposeOrchestration::healthCheck);
-    return new Probes(Optional.empty(), check, check.filter(it -> isSwarm), Optional.empty());
+    return new Probes(
+        /* startup= */ Optional.empty(),
+        /* readiness= */ check,
+        /* liveness= */ check.filter(it -> isSwarm),
+        /* holdsBackTraffic= */ Optional.empty());
   }
 
   /** The defaults are those of HEALTHCHECK: every 30 s, for 30 s, with three retries. */
@@ -157,7 +164,7 @@ final class ComposeOrchestration {
     }
     return Optional.of(
         new Probes.Probe(
-            Optional.empty(),
+            /* path= */ Optional.empty(),
             words.stream().filter(word -> !word.written().matches("CMD(-SHELL)?")).toList(),
             /* opensPortOnly= */ false,
             duration(check.at("start_period"), 0).orElse(Duration.ZERO),
@@ -199,6 +206,7 @@ final class ComposeOrchestration {
     ConfigNode tree = container.service().tree();
     Optional<ComposeMount> volume =
         container.service().volumes().stream()
+            // An anonymous volume, which has no source, belongs to one container.
             .filter(mount -> mount.type().equals("volume") && !mount.source().isEmpty())
             // A template such as data-{{.Task.Slot}} gives each task a volume of its own.
             .filter(mount -> !mount.source().contains("{"))

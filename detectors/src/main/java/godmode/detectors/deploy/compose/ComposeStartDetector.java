@@ -31,6 +31,7 @@ public final class ComposeStartDetector implements Detector {
     for (AnalyzedComposeProject project : projects) {
       String file = project.files().files().get(0);
       // A project without stores may get them from another file that is started with it.
+      // With only one project in the repository, there is no other file to look for.
       boolean needsStores =
           projects.size() > 1
               && project.containers().stream()
@@ -46,6 +47,8 @@ public final class ComposeStartDetector implements Detector {
               isFragment(project.files(), repository.of(ComposeProject.class)),
               needsStores ? invocations.filesWith(file) : List.of());
       // The claim is about the project, so the sinks of one container are enough.
+      // A service that needs a Compose profile belongs to another environment than the project
+      // itself.
       project.containers().stream()
           .filter(it -> it.service().startsByDefault())
           .limit(1)
@@ -74,6 +77,8 @@ public final class ComposeStartDetector implements Detector {
    * the main file in or above its folder.
    */
   private static boolean changesFewServices(ComposeProject project, ComposeProject base) {
+    // The main file, such as compose.yaml, names no environment. A file that is named for a stage,
+    // such as production, is a deployment of its own, however small.
     return base.environment().equals(Environment.DEFAULT.name())
         && (base.folder().isEmpty() || (project.folder() + "/").startsWith(base.folder() + "/"))
         && project.files().stream()

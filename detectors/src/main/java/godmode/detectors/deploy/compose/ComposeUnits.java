@@ -82,13 +82,15 @@ public final class ComposeUnits {
         new DeployedUnit.Image(
             container.image(),
             container.imageAt(),
-            !container.isPulled(),
+            /* isBuilt= */ !container.isPulled(),
             container.dockerfile().flatMap(Dockerfile::base)),
         new DeployedUnit.Command(
             container.words(),
             service.command().map(ConfigNode::place).orElse(container.imageAt())),
         new DeployedUnit.Variables(
-            variables, /* isComplete= */ true, service.tree().at("env_file").isPresent()),
+            variables,
+            /* isComplete= */ true,
+            /* hasImports= */ service.tree().at("env_file").isPresent()),
         container.settings(),
         container.scripts(),
         () -> files(container, visibleFiles),
@@ -133,7 +135,10 @@ public final class ComposeUnits {
         .toList();
   }
 
-  /** The ports at which containers connect to others, by the name of the server. */
+  /**
+   * The ports at which containers connect to others, by the name of the server. They are used to
+   * check whether a server advertises a loopback address that its clients cannot reach.
+   */
   private static Map<String, Set<Integer>> usedPorts(
       AnalyzedComposeProject project, ComposeNetwork network) {
     return project.containers().stream()
@@ -141,6 +146,8 @@ public final class ComposeUnits {
         // Such a client of MongoDB ignores the addresses of the replica set.
         .filter(target -> !target.setting().value().contains("directConnection=true"))
         .filter(target -> target.address().port().matches("\\d{1,5}"))
+        // A server on the host's network has no loopback of its own, so the check does not apply to
+        // it.
         .filter(
             target -> project.named(target.name()).filter(server -> !isOnHost(server)).isPresent())
         .collect(

@@ -30,7 +30,8 @@ public final class ComposeVolumeDetector implements Detector {
   private static final String VOLUME = "volume";
 
   /** Compose deletes volumes only with {@code down --volumes}. */
-  private static final Deletion KEPT = Deletion.of(Deletion.Fate.of(Deletion.Outcome.KEPT, ""));
+  private static final Deletion KEPT =
+      Deletion.of(Deletion.Fate.of(Deletion.Outcome.KEPT, /* because= */ ""));
 
   private static final List<String> STEPS_TO_KEEP_PROJECT_NAME =
       List.of(
@@ -58,13 +59,14 @@ public final class ComposeVolumeDetector implements Detector {
   private static List<Resource> resources(DeployedUnit unit, ComposeProject project) {
     List<Mount> mounts = DataMounts.of(unit);
     if (mounts.isEmpty() && unit.product().isStateful()) {
-      ResourceId id = new ResourceId("container", "", unit.name());
+      ResourceId id = new ResourceId("container", /* scope= */ "", unit.name());
       return List.of(Resource.of(id, "the container", Presence.DECLARED, unit.at()));
     }
     return mounts.stream().map(mount -> resource(mount, project)).toList();
   }
 
   private static Resource resource(Mount mount, ComposeProject project) {
+    // A mount is unreadable if the file does not show its volume, as with volumes_from.
     if (mount.kind() == Mount.Kind.UNREADABLE) {
       return unreadable(mount);
     }
@@ -73,7 +75,10 @@ public final class ComposeVolumeDetector implements Detector {
 
   private static Resource unreadable(Mount mount) {
     return Resource.of(
-        new ResourceId(VOLUME, "", mount.path()), "a volume", Presence.UNREADABLE, mount.at());
+        new ResourceId(VOLUME, /* scope= */ "", mount.path()),
+        "a volume",
+        Presence.UNREADABLE,
+        mount.at());
   }
 
   private static Resource folder(Mount mount, ComposeProject project) {
@@ -83,10 +88,15 @@ public final class ComposeVolumeDetector implements Detector {
         source.startsWith(".")
             ? RepositoryPath.resolve(project.folder(), source).orElse(source)
             : source;
-    // A variable can hold any path, and an absolute one can be a mount or a link with the data.
+    // Only a relative folder is DECLARED, that is, known to be created by these files. A variable
+    // can
+    // hold any path, and an absolute one can be a mount or a link with the data.
     Presence presence = source.startsWith(".") ? Presence.DECLARED : Presence.REFERENCED;
     return Resource.of(
-            new ResourceId("folder", "", path), "the folder " + path, presence, mount.at())
+            new ResourceId("folder", /* scope= */ "", path),
+            "the folder " + path,
+            presence,
+            mount.at())
         .holdingData(
             KEPT,
             List.of(
@@ -118,6 +128,7 @@ public final class ComposeVolumeDetector implements Detector {
       return folder(
           new Mount(mount.path(), location, Mount.Kind.BIND, mount.storage(), mount.at()), project);
     }
+    // Without an explicit name, Compose prefixes the key with the name of the project.
     if (explicitName.isEmpty() && !isExternal) {
       return inProject(
           project.name(),
@@ -127,20 +138,26 @@ public final class ComposeVolumeDetector implements Detector {
           mount);
     }
     String name = explicitName.orElse(mount.source());
+    // The files only refer to a volume that is external, or whose name depends on a variable.
     Presence presence = isExternal || name.contains("$") ? Presence.REFERENCED : Presence.DECLARED;
     // An explicit PROJECT_KEY is the same volume that Compose would create in that project.
     if (name.endsWith("_" + mount.source())) {
       String prefix = name.substring(0, name.length() - mount.source().length() - 1);
-      return inProject(prefix, Optional.empty(), mount.source(), presence, mount);
+      return inProject(
+          prefix, /* namingFolder= */ Optional.empty(), mount.source(), presence, mount);
     }
-    // People write the full name to keep a volume that had another key.
+    // People write the full name to keep a volume that had another key. Each underscore may end the
+    // project's name, so the text after each is a possible former key.
     List<ResourceId> formerKeys =
         IntStream.range(0, name.length())
             .filter(i -> name.charAt(i) == '_')
-            .mapToObj(i -> new ResourceId(VOLUME, "", name.substring(i + 1)))
+            .mapToObj(i -> new ResourceId(VOLUME, /* scope= */ "", name.substring(i + 1)))
             .toList();
     return Resource.of(
-            new ResourceId("named volume", "", name), "the volume " + name, presence, mount.at())
+            new ResourceId("named volume", /* scope= */ "", name),
+            "the volume " + name,
+            presence,
+            mount.at())
         .formerly(formerKeys)
         .holdingData(KEPT, stepsToKeep(name));
   }
@@ -156,11 +173,11 @@ public final class ComposeVolumeDetector implements Detector {
             FieldRule.Behavior.REPLACE,
             FieldRule.Trigger.MODIFICATION,
             /* isKeptWhenUnset= */ false,
-            "",
+            /* because= */ "",
             STEPS_TO_KEEP_PROJECT_NAME);
-    FieldValue place = FieldValue.of(project.folder().isEmpty() ? "the root" : "a subfolder");
+    FieldValue folderKind = FieldValue.of(project.folder().isEmpty() ? "the root" : "a subfolder");
     return project.isNamedAfterFolder()
-        ? Optional.of(new Field("the folder that names the project", place, rule, mount.at()))
+        ? Optional.of(new Field("the folder that names the project", folderKind, rule, mount.at()))
         : Optional.empty();
   }
 
@@ -175,6 +192,7 @@ public final class ComposeVolumeDetector implements Detector {
       String key,
       Presence presence,
       Mount mount) {
+    // The name is empty at the root of a repository, and a dollar sign is an unresolved variable.
     boolean isKnown = !projectName.isEmpty() && !projectName.contains("$");
     Field projectNameField =
         new Field(
@@ -184,10 +202,11 @@ public final class ComposeVolumeDetector implements Detector {
                 FieldRule.Behavior.REPLACE,
                 FieldRule.Trigger.ANY,
                 /* isKeptWhenUnset= */ true,
-                "",
+                /* because= */ "",
                 STEPS_TO_KEEP_PROJECT_NAME),
             mount.at());
-    return Resource.of(new ResourceId(VOLUME, "", key), "the volume " + key, presence, mount.at())
+    return Resource.of(
+            new ResourceId(VOLUME, /* scope= */ "", key), "the volume " + key, presence, mount.at())
         .with(Stream.concat(Stream.of(projectNameField), namingFolder.stream()).toList())
         .holdingData(
             KEPT,

@@ -69,6 +69,7 @@ record Container(
         new ArrayList<>(ServiceSettings.of(service, dockerfile, files, snapshot));
     dockerfile.ifPresent(built -> settings.addAll(ServiceSettings.ofImage(built, service)));
     List<RawSetting> scripts = ServiceSettings.scripts(service, files, snapshot);
+    // This adds a marker if the container loads a settings file that the repository lacks.
     settings.addAll(ServiceSettings.unread(service, files, scripts, snapshot));
     return Optional.of(new Container(service, files, dockerfile, settings, scripts));
   }

@@ -61,9 +61,16 @@ final class ContainerProductIdentifier {
     }
   }
 
+  /**
+   * Identifies what a container runs.
+   *
+   * @param isWaitedFor whether another container waits for it to complete, which marks it as a job
+   */
   ContainerProduct of(Container container, boolean isWaitedFor) {
     ContainerProductHints hints = hintsOf(container);
     Optional<Base> base = base(container);
+    // A known base image in the Dockerfile decides first. Its "role" is the product that this image
+    // runs with the container's command.
     ContainerProduct product =
         base.flatMap(
                 baseImage ->
@@ -76,18 +83,22 @@ final class ContainerProductIdentifier {
                                     container.imageAt(),
                                     baseImage.at)))
             .orElseGet(() -> ProductResolver.of(hints, catalog));
+    // A product that was only guessed, for example from a name or a port, does not show that this
+    // is a server's image.
     Optional<Technology> statedTechnology =
         product.technology().filter(it -> product.directness() == InferenceLevel.STATED);
     if (OneOffContainers.isJob(container, statedTechnology, isWaitedFor)) {
       return ContainerProduct.job(container.at());
     }
-    // A Sentinel uses the image of Redis, but coordinates instead of storing data.
+    // A Sentinel uses the image of Redis, but coordinates instead of storing data. With another
+    // image,
+    // only a command that starts a Sentinel counts, because a name alone could mislead.
     if ((product.runs("redis")
             || product.runs("valkey")
             || ServerExecutables.isSentinel(container.words()))
         && isSentinel(container)) {
       return ContainerProduct.inferred(
-          ComponentType.COORDINATION, Optional.empty(), container.imageAt());
+          ComponentType.COORDINATION, /* technology= */ Optional.empty(), container.imageAt());
     }
     return product.isKnown()
         ? product
@@ -125,12 +136,12 @@ final class ContainerProductIdentifier {
             .or(service::entrypoint)
             .map(ConfigNode::place)
             .orElse(container.imageAt()),
-        service.entrypoint().isPresent(),
+        /* hasEntryPoint= */ service.entrypoint().isPresent(),
         variables,
         sharedVariableNames,
         container.ports(),
         service.volumes().stream().map(ComposeMount::target).toList(),
-        container.dockerfile().flatMap(Dockerfile::base).isPresent());
+        /* isOwnCode= */ container.dockerfile().flatMap(Dockerfile::base).isPresent());
   }
 
   /** The technology that an image is built on, and where that is written. */
@@ -166,7 +177,8 @@ final class ContainerProductIdentifier {
     return GATEWAY_NAMES.contains(container.name().toLowerCase(Locale.ROOT))
             && !container.service().ports().isEmpty()
         ? Optional.of(
-            ContainerProduct.inferred(ComponentType.GATEWAY, Optional.empty(), container.at()))
+            ContainerProduct.inferred(
+                ComponentType.GATEWAY, /* technology= */ Optional.empty(), container.at()))
         : Optional.empty();
   }
 }

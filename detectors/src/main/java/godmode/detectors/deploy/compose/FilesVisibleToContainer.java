@@ -36,8 +36,9 @@ final class FilesVisibleToContainer {
     List<String> roots = new ArrayList<>();
     for (ComposeMount mount : container.files().mounts()) {
       if (mount.type().equals("bind")) {
-        String folder = mount.folder() + "/";
-        ServiceSettings.path(folder, mount.source())
+        String baseFolder = mount.folder() + "/";
+        // The source is relative to the folder of the Compose file that declares the mount.
+        ServiceSettings.path(baseFolder, mount.source())
             // A mount of the whole repository says nothing about which files the container uses.
             .filter(path -> !path.isEmpty())
             .ifPresent(roots::add);
@@ -90,6 +91,7 @@ final class FilesVisibleToContainer {
         .build()
         .flatMap(ComposeBuild::dockerfile)
         .map(path -> path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : "")
+        // A Dockerfile at the root would make the whole repository visible, which says nothing.
         .filter(folder -> !folder.isEmpty());
   }
 }

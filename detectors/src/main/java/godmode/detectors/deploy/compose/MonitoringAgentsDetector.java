@@ -73,7 +73,7 @@ public final class MonitoringAgentsDetector implements Detector {
                     collectsLogs ? other.name() : watcher.name(),
                     collectsLogs ? watcher.name() : other.name(),
                     collectsLogs ? ConnectionKind.LOG : ConnectionKind.METRICS,
-                    "",
+                    /* protocol= */ "",
                     List.of()),
                 dockerMount.get().place());
           }
@@ -87,6 +87,7 @@ public final class MonitoringAgentsDetector implements Detector {
       AnalyzedComposeProject project, Container watcher, EvidenceSink.Scoped watcherSink) {
     for (ComposeMount watcherMount : watcher.service().volumes()) {
       for (Container other : project.containers()) {
+        // An anonymous volume has no source, and cannot be shared.
         if (other.equals(watcher) || watcherMount.source().isEmpty()) {
           continue;
         }
@@ -97,7 +98,11 @@ public final class MonitoringAgentsDetector implements Detector {
                 otherMount ->
                     watcherSink.inferred(
                         new ConnectionSeen(
-                            other.name(), watcher.name(), ConnectionKind.LOG, "", List.of()),
+                            other.name(),
+                            watcher.name(),
+                            ConnectionKind.LOG,
+                            /* protocol= */ "",
+                            List.of()),
                         otherMount.place()));
       }
     }

@@ -54,6 +54,8 @@ record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
   MountedFiles withFolders(ParsedRepository repository) {
     List<ComposeMount> allMounts = new ArrayList<>(mounts);
     for (ComposeMount mount : mounts) {
+      // Only a bind mount shows files of the repository. The empty path is the whole repository,
+      // which says nothing about the files in use.
       Optional<String> folder =
           ServiceSettings.path(mount.folder() + "/", mount.source())
               .filter(path -> mount.type().equals("bind") && !path.isEmpty());
@@ -62,6 +64,8 @@ record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
               path ->
                   repository.files().below(path).stream()
                       .filter(file -> file.folder().equals(path)))
+          // A settings file counts only in a folder from which servers load settings. Scripts, such
+          // as those that initialize a database, count in any folder.
           .filter(
               file ->
                   MissingConfigFiles.isSettingsFile(file.name())
@@ -75,13 +79,17 @@ record MountedFiles(List<ComposeMount> mounts, List<Written> written) {
                           "bind",
                           file.path(),
                           mount.target().replaceFirst("/*$", "/") + file.name(),
-                          "",
+                          /* folder= */ "",
                           mount.place())));
     }
     return new MountedFiles(allMounts, written);
   }
 
-  /** A copy that also has the single files that a Dockerfile copies into the image. */
+  /**
+   * A copy that also has the single files that a Dockerfile copies into the image.
+   *
+   * @param context the folder of the build context, to which the copied paths are relative
+   */
   MountedFiles withCopied(SourceFile dockerfile, String context) {
     List<ComposeMount> allMounts = new ArrayList<>(mounts);
     for (MatchResult copy : COPY.matcher(dockerfile.text().orElse("")).results().toList()) {

@@ -44,6 +44,8 @@ public final class NonProductionComposeDetector implements Detector {
     boolean hasApplications = !Modules.of(repository).startable().isEmpty();
     for (AnalyzedComposeProject project : AnalyzedComposeProject.of(repository, catalog)) {
       String file = project.files().files().get(0);
+      // The path, a comment or a README decides first. Otherwise the contents show a development
+      // setup: the applications run outside it, mail is only caught, or source code is mounted.
       Optional<NonProductionPurpose> purpose =
           NonProductionPurpose.of(file, repository)
               .or(
@@ -65,7 +67,8 @@ public final class NonProductionComposeDetector implements Detector {
                       source ->
                           sink.of(id(), source)
                               .inferred(
-                                  detectedPurpose.about(Optional.empty()), detectedPurpose.at())));
+                                  detectedPurpose.about(/* component= */ Optional.empty()),
+                                  detectedPurpose.at())));
     }
   }
 
@@ -81,6 +84,7 @@ public final class NonProductionComposeDetector implements Detector {
             mount ->
                 mount.matches()
                     && ServiceSettings.path(composeFolder, mount.group("folder"))
+                        // The mounted folder must hold source code, or be the context of a build.
                         .filter(folder -> languages.isIn(folder) || isBuilt(folder, project))
                         .isPresent());
   }

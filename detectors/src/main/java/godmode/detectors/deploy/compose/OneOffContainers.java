@@ -100,17 +100,23 @@ final class OneOffContainers {
             .isPresent();
     boolean runsClient =
         CLIENT_COMMAND.matcher(command).matches() && !SERVER_COMMAND.matcher(command).matches();
+    // The image of a known server that runs only scripts, and is restarted only if they fail, is
+    // meant to finish. In an unknown image, a script may start the application.
     boolean runsOnlyScripts =
         restartsOnlyOnFailure
             && image.isPresent()
             && Arrays.stream(command.split("&&|;")).allMatch(SCRIPT_COMMAND.asMatchPredicate())
             && !SERVER_COMMAND.matcher(command).matches();
-    // The name alone is too weak, since an application may be called "seed" or "migration".
+    // The name alone is too weak, since an application may be called "seed" or "migration". A job
+    // also publishes no port, and borrows a known product's image, runs a client, or is meant to
+    // finish.
     boolean isSetupJob =
         SETUP_NAME.matcher(container.name().toLowerCase(Locale.ROOT)).matches()
             && container.service().ports().isEmpty()
             && (image.isPresent() || runsClient || restartsOnlyOnFailure);
+    // An unknown image may have an entry point that starts its application after the command.
     boolean preparesFiles = image.isPresent() && onlyPreparesFiles(command);
+    // A container that is always restarted is meant to keep running.
     return !isAlwaysRestarted && (runsClient || isSetupJob || runsOnlyScripts || preparesFiles);
   }
 

@@ -29,8 +29,11 @@ public final class PublishedPortDetector implements Detector {
           container.service().ports().stream()
               .limit(MAX_PORTS)
               .forEach(it -> containerSink.stated(port(container, it.target()), it.place()));
-          // A container that shares a network, or whose port is a variable, is open as well; 0
-          // stands for the unknown port.
+          // Without a readable port, a container is still open if its list of ports has items,
+          // which are
+          // then variables, or if it shares the network of the host or another service. 0 stands
+          // for
+          // the unknown port.
           Stream.of("network_mode", "ports")
               .flatMap(key -> container.service().tree().at(key).stream())
               .filter(it -> container.service().ports().isEmpty())

@@ -52,6 +52,7 @@ public final class ServerConfigConnectionDetector implements Detector {
           continue;
         }
         List<EvidenceSink.Scoped> containerSinks = project.evidenceSinks(id(), sink, container);
+        // Logstash can be given its pipeline on the command line instead of in a file.
         if (project.technology(container).filter(it -> it.id().equals("logstash")).isPresent()) {
           String command = container.commandText();
           SourceLocation commandLocation =
@@ -113,6 +114,7 @@ public final class ServerConfigConnectionDetector implements Detector {
       // of an upstream.
       boolean isPlausibleHost =
           targetContainer.isPresent() || !address.isBare() || !endpoint.technology().isEmpty();
+      // A local address, or the container's own name, leads to no other component.
       if (address.isLocal()
           || !isPlausibleHost
           || targetContainer.filter(sourceContainer::equals).isPresent()) {
@@ -123,6 +125,7 @@ public final class ServerConfigConnectionDetector implements Detector {
               .flatMap(container -> project.identity(container).type())
               .or(() -> catalog.byId(endpoint.technology()).map(Technology::type));
       ConnectionKind kind = ConnectionKinds.between(project.identity(sourceContainer).type(), type);
+      // An endpoint that names no product is the target of a proxy or a scrape, and so speaks HTTP.
       String protocol = endpoint.technology().isEmpty() ? "http" : endpoint.technology();
       String target = targetContainer.map(Container::name).orElse(address.host());
       containerSink.stated(
@@ -149,6 +152,7 @@ public final class ServerConfigConnectionDetector implements Detector {
           new ConnectionSeen(
               sourceContainer.name(), target, ConnectionKind.LOG, endpoint.technology(), List.of()),
           endpoint.at());
+      // The target gets the product's name, such as "logstash", as an alias.
       containerSink.stated(new CalledAlso(target, endpoint.technology()), endpoint.at());
     }
   }
