@@ -22,18 +22,23 @@ public final class CallBranches {
         || InfeasibleBranches.after(first.call(), method).has(second.call());
   }
 
-  private static boolean isApart(AstNode choice, AstNode firstCall, AstNode secondCall) {
-    int firstBranch = branchIndex(choice, firstCall);
-    int secondBranch = branchIndex(choice, secondCall);
+  /**
+   * Whether an {@code if} or a {@code switch}, which are both nodes of the kind IF, lets only one
+   * of two calls run.
+   */
+  private static boolean isApart(AstNode branching, AstNode firstCall, AstNode secondCall) {
+    int firstBranch = branchIndex(branching, firstCall);
+    int secondBranch = branchIndex(branching, secondCall);
     if (firstBranch > 0 && secondBranch > 0) {
       return firstBranch != secondBranch;
     }
+    // The second call follows the statement, and the first is in a "then" branch (1) that returns.
     // Only the branch of an "if" returns for certain: one of a switch may fall through.
-    // An "if" has at most three parts: the condition, the "then" branch (1) and the "else" branch.
+    // An "if" has at most three parts: the condition, the "then" branch and the "else" branch.
     return firstBranch == 1
         && secondBranch < 0
-        && choice.parts().size() <= 3
-        && choice.part(1).has(Kind.RETURN);
+        && branching.parts().size() <= 3
+        && branching.part(1).has(Kind.RETURN);
   }
 
   /** Whether a call is on the path to an exception: {@code if (failed) { note(); throw …; }}. */
@@ -49,8 +54,8 @@ public final class CallBranches {
   }
 
   /** The branch that contains a call: 0 for the condition, negative for none. */
-  private static int branchIndex(AstNode choice, AstNode call) {
-    return choice.parts().stream().map(part -> part.has(call)).toList().indexOf(true);
+  private static int branchIndex(AstNode branching, AstNode call) {
+    return branching.parts().stream().map(part -> part.has(call)).toList().indexOf(true);
   }
 
   /** Whether a node runs only if a matching lookup found nothing. */
@@ -64,22 +69,25 @@ public final class CallBranches {
   }
 
   /** The operands of a compound condition, each with the truth value that leads into the branch. */
-  public static Stream<BranchCondition> parts(BranchCondition choice) {
-    AstNode condition = choice.condition();
+  public static Stream<BranchCondition> parts(BranchCondition guard) {
+    AstNode condition = guard.condition();
+    // The text of a binary node is its operator. holds() tells whether the branch runs if the
+    // condition is true.
     return condition.is(Kind.BINARY, "&&") || condition.is(Kind.BINARY, "||")
         ? condition.parts().stream()
-            .flatMap(part -> parts(new BranchCondition(part, choice.holds())))
-        : Stream.of(choice);
+            .flatMap(part -> parts(new BranchCondition(part, guard.holds())))
+        : Stream.of(guard);
   }
 
   /** Whether a condition implies that a value is null, empty, 0 or false. */
-  private static boolean saysAbsent(BranchCondition choice) {
-    AstNode condition = choice.condition();
+  private static boolean saysAbsent(BranchCondition guard) {
+    AstNode condition = guard.condition();
     // "x == null" and "n <= 0" imply that if they hold, and other comparisons with null or 0 if
-    // they do not.
+    // they do not. Likewise, isEmpty() implies it if it holds, and any other test, such as
+    // isPresent(), if it does not.
     return condition.is(Kind.BINARY)
         ? condition.parts().stream().anyMatch(side -> side.text().matches("null|0"))
-            && condition.text().matches("==|<=") == choice.holds()
-        : condition.text().matches("is(Null|Empty|Blank)") == choice.holds();
+            && condition.text().matches("==|<=") == guard.holds()
+        : condition.text().matches("is(Null|Empty|Blank)") == guard.holds();
   }
 }

@@ -25,8 +25,13 @@ public final class ConfiguredValues {
   /** At most this many settings are cited for one value. */
   private static final int MAX_CITED_SETTINGS = 3;
 
+  /**
+   * The unit suffix, such as {@code s}, for a name in code, such as {@code SECONDS} or {@code
+   * ofSeconds}.
+   */
   private static final Map<String, String> UNITS = LibraryNames.of("values.yaml").table("units");
 
+  /** The settings of each module without any Spring profile, by the module's folder. */
   private final Map<String, SpringConfiguration> configurationsByFolder = new HashMap<>();
 
   private final ModuleTypes modules;
@@ -67,6 +72,7 @@ public final class ConfiguredValues {
 
   /** Resolves a string; empty if a part has neither a value nor a default. */
   public Optional<Value> of(JavaType type, StringValue text) {
+    // UNKNOWN marks a part of the string that the code computes at run time.
     if (text.text().contains(StringValue.UNKNOWN)) {
       return Optional.empty();
     }
@@ -89,6 +95,8 @@ public final class ConfiguredValues {
 
   /** Resolves an argument that is a duration or part of one. */
   public Optional<Value> of(JavaType type, AstNode code) {
+    // Any other expression, such as a field, has a value only if the parser recorded one for its
+    // location.
     return code.is(Kind.LITERAL, Kind.TEXT)
         ? of(type, new StringValue(code.text(), code.at()))
         : Optional.ofNullable(type.values().get(code.at())).flatMap(text -> of(type, text));
@@ -111,6 +119,8 @@ public final class ConfiguredValues {
    * the configuration gives.
    */
   public Optional<Time> time(JavaType type, AstNode code) {
+    // The call's only argument is the number, and the call's own name, such as ofSeconds, is the
+    // unit.
     return code.is(Kind.CALL) && code.arguments().size() == 1
         ? time(type, code.last(), code)
         : of(type, code).flatMap(value -> time(value, "ms"));

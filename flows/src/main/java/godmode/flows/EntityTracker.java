@@ -42,6 +42,7 @@ public final class EntityTracker {
   public static List<AstNode> origins(TracedMethod method, String variable) {
     List<AstNode> origins = new ArrayList<>(assignedValues(method, variable));
     for (int i = 0; i < origins.size() && origins.size() < MAX_ORIGINS; i++) {
+      // This is the variable at the start of the expression, such as "items" in items.get(0).
       String holder = origins.get(i).variable(Kind.CALL, Kind.UNARY).orElse("");
       assignedValues(method, holder).stream()
           .filter(value -> !origins.contains(value))
@@ -78,6 +79,7 @@ public final class EntityTracker {
       return true;
     }
     int position = method.parameter(variable);
+    // Only a parameter, which has a position, can bring in what a caller has read.
     List<TracedMethod> callers = position < 0 || remainingDepth == 0 ? List.of() : method.callers();
     for (TracedMethod caller : callers) {
       for (CallSite callSite : caller.callsOf(method)) {
@@ -99,6 +101,10 @@ public final class EntityTracker {
         && isRead(method, variable);
   }
 
+  /**
+   * Whether a node supplies a substitute for a missing row, as {@code orElse(new Order())} does. A
+   * literal such as {@code null} is no substitute.
+   */
   private static boolean hasDefault(AstNode code) {
     return (code.calls("orElse", 1) || code.calls("orElseGet", 1)) && !code.last().is(Kind.LITERAL);
   }
@@ -120,7 +126,10 @@ public final class EntityTracker {
         || (value.calls("build") && PropertyAccess.isBuilder(value));
   }
 
-  /** Whether an ID is new each time, so that a lookup by it never finds earlier work. */
+  /**
+   * Whether an ID is new each time, so that a lookup by it never finds earlier work. A generator
+   * that is given a variable may derive the same ID from it, and does not count.
+   */
   public static boolean isFreshId(AstNode value) {
     return value.any(
         code ->
@@ -139,9 +148,9 @@ public final class EntityTracker {
     Set<String> names = new HashSet<>(Set.of(variable));
     origins(method, variable)
         .forEach(value -> value.variable(Kind.CALL, Kind.UNARY).ifPresent(names::add));
-    for (AstNode add : method.all(code -> code.calls("add", 1))) {
-      if (add.last().is(Kind.NAME, variable)) {
-        names.add(add.receiver().text());
+    for (AstNode addCall : method.all(code -> code.calls("add", 1))) {
+      if (addCall.last().is(Kind.NAME, variable)) {
+        names.add(addCall.receiver().text());
       }
     }
     return names;
@@ -168,6 +177,7 @@ public final class EntityTracker {
     for (TracedMethod target : method.targets(callSite).toList()) {
       if (call.is(Kind.CALL) && call.receiver().is(Kind.NAME, variable)) {
         passedObjects.add(new PassedObject(target, "this"));
+        // A position beyond the parameters is one of several variable arguments.
       } else if (position >= 0 && position < target.method().parameters().size()) {
         passedObjects.add(
             new PassedObject(target, target.method().parameters().get(position).name()));

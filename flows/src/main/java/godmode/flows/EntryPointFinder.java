@@ -14,6 +14,8 @@ import java.util.function.Predicate;
 
 /** Follows the callers of a method back to its entry points. */
 public final class EntryPointFinder {
+
+  /** The names of annotations, methods and packages by which frameworks start code. */
   private static final LibraryNames NAMES = LibraryNames.of("containers.yaml");
 
   /** A method with more transitive callers than this is taken to be in general use. */
@@ -33,11 +35,17 @@ public final class EntryPointFinder {
   public static boolean isExclusive(TracedMethod method) {
     return allChainsEndIn(
         method,
+        // For example, Quartz calls execute(), and @DisallowConcurrentExecution keeps the runs of a
+        // job apart.
         job ->
             job.type().has(NAMES.all("exclusive"))
                 && NAMES.has("job-methods", job.method().name()));
   }
 
+  /**
+   * Whether a method is start-up code, or the entry of a command line tool or migration, such as
+   * picocli's {@code run}.
+   */
   private static boolean runsOnce(TracedMethod method) {
     JavaType type = method.type();
     return FrameworkAnnotations.isStartup(type, method.method())
@@ -45,6 +53,10 @@ public final class EntryPointFinder {
             && NAMES.all("one-off-libraries").stream().anyMatch(type::imports));
   }
 
+  /**
+   * Whether every chain of callers ends in a method that {@code isRoot} accepts, or in dead code.
+   * Any doubt gives false.
+   */
   private static boolean allChainsEndIn(TracedMethod method, Predicate<TracedMethod> isRoot) {
     UncalledMethods uncalled = UncalledMethods.of(method.repository());
     Set<JavaType.Method> visited = new HashSet<>(Set.of(method.method()));
@@ -74,12 +86,17 @@ public final class EntryPointFinder {
 
   /** A method that registers handlers, starts a worker, or polls like a plain Kafka consumer. */
   private static boolean keepsServing(TracedMethod method) {
+    // A main method keeps running if it has a while loop, or calls a method such as start() or
+    // listen().
     return method.anyCallSite(CallSite::mayRunElsewhere)
         || (method.method().name().equals("main")
             && method.any(node -> node.is(Kind.LOOP, "while") || node.calls(NAMES.all("serving"))))
         || polls(method);
   }
 
+  /**
+   * Whether a loop calls a method that waits for messages, such as {@code poll} or {@code take}.
+   */
   static boolean polls(TracedMethod method) {
     return method.any(
         loop -> loop.is(Kind.LOOP) && loop.any(node -> node.calls(NAMES.all("receiving"))));

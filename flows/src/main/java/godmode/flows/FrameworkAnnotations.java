@@ -43,6 +43,8 @@ public final class FrameworkAnnotations {
                 .map(StringValue::text));
     return method.name().equals("main")
         || method.has("PostConstruct")
+        // A @Bean method can return the runner as a lambda. An event listener names its event in a
+        // parameter or in its annotation.
         || RUNNERS.contains(method.result())
         || (method.name().equals("run") && type.supertypes().stream().anyMatch(RUNNERS::contains))
         || events.anyMatch(STARTUP_EVENTS::contains);
@@ -51,6 +53,7 @@ public final class FrameworkAnnotations {
   /** The annotation by which a method runs in a transaction that may write. */
   public static Optional<AnnotationUse> transaction(Program program, JavaType type, Method method) {
     return requestedTransaction(program, type, method)
+        // The annotation has no effect without a transaction manager, as with MongoDB alone.
         .filter(use -> program.disabledCode().opensTransactions(type));
   }
 
@@ -64,14 +67,19 @@ public final class FrameworkAnnotations {
             use ->
                 use.first("propagation", "value").stream()
                     .noneMatch(FrameworkAnnotations::isOutside))
-        .filter(use -> method.annotation(use.name()).isPresent() || !isOutside(type, use));
+        // An annotation that is not on the method is on the class, where its value may be
+        // unreadable.
+        .filter(
+            use ->
+                method.annotation(use.name()).isPresent()
+                    || !importsNonOpeningPropagation(type, use));
   }
 
   /**
    * Recognizes {@code @Transactional(SUPPORTS) class Orders}, where only the static import reveals
    * the value.
    */
-  private static boolean isOutside(JavaType type, AnnotationUse use) {
+  private static boolean importsNonOpeningPropagation(JavaType type, AnnotationUse use) {
     return use.first("value").stream().anyMatch(value -> !value.isKnown())
         && NON_OPENING_PROPAGATIONS.stream().anyMatch(type.imports()::containsKey);
   }

@@ -8,7 +8,10 @@ import godmode.flows.trace.Program;
 import godmode.formats.ParsedRepository;
 import java.util.stream.Stream;
 
-/** A detector that queries Java code, usually one method at a time. */
+/**
+ * A detector that queries Java code, usually one method at a time. Each result is a flow: a path
+ * through the code from a trigger to its effects.
+ */
 public abstract class JavaCodeDetector implements Detector {
   private final String id;
 
@@ -24,6 +27,8 @@ public abstract class JavaCodeDetector implements Detector {
   @Override
   public final void detect(
       ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // Folding drops the flows that serve no request, message or schedule, and merges those with one
+    // cause.
     CodeFlowMatch.folded(find(repository).toList(), repository)
         .forEach(flow -> flow.report(repository, sink, id));
   }

@@ -15,6 +15,11 @@ import java.util.stream.Stream;
 
 /** Recognizes message listeners by annotation or interface. */
 public final class MessageListeners {
+
+  /**
+   * The annotations of listening "methods", of listening "types" and of their "handlers", and the
+   * listener "interfaces".
+   */
   private static final LibraryNames NAMES = LibraryNames.of("listeners.yaml");
 
   /**
@@ -44,11 +49,14 @@ public final class MessageListeners {
     if (method.has(NAMES.all("methods"))) {
       return method.annotation(NAMES.all("methods"));
     }
+    // A class can be the listener, with a method such as @RabbitHandler. In RocketMQ, that method
+    // is onMessage.
     if (method.has(NAMES.all("handlers")) || (isOnMessage && type.has("RocketMQMessageListener"))) {
       return type.annotation(NAMES.all("types"));
     }
     return (isOnMessage ? type.supertypes().stream() : Stream.<String>empty())
         .map(supertype -> new TypeReference(supertype, type).simple())
+        // The import is checked, because many libraries have an interface called MessageListener.
         .filter(name -> NAMES.has("interfaces", type.imports().getOrDefault(name, "")))
         .map(name -> new AnnotationUse(name, Map.of(), method.at()))
         .findFirst();
@@ -84,6 +92,8 @@ public final class MessageListeners {
     return function.settings("spring.cloud.stream").stream()
             .anyMatch(property -> property.key().contains(name + "-in-0"))
         || List.of(definition.split("[;|]", -1)).contains(name)
+        // Spring Cloud Stream binds the only function without a definition, if a binder is on the
+        // class path.
         || (function.dependsOn(BINDER) && functionBeans.allMatch(function.method()::equals));
   }
 

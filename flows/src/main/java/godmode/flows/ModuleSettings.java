@@ -45,6 +45,8 @@ public final class ModuleSettings {
   private final ParsedRepository repository;
   private final Map<String, SpringApplication> applicationsByFolder = new HashMap<>();
   private final Map<String, List<Property>> settingsByFolder = new ConcurrentHashMap<>();
+
+  /** Caches whether any file contains a match of each pattern. */
   private final Map<Pattern, Boolean> isWrittenByPattern = new ConcurrentHashMap<>();
 
   private ModuleSettings(ParsedRepository repository) {
@@ -69,8 +71,8 @@ public final class ModuleSettings {
         .filter(property -> isWantedKey.test(normalized(property.key())));
   }
 
-  public boolean has(String folder, Predicate<String> key) {
-    return all(folder, key).findAny().isPresent();
+  public boolean has(String folder, Predicate<String> isWantedKey) {
+    return all(folder, isWantedKey).findAny().isPresent();
   }
 
   /** The values that a key has. */
@@ -116,6 +118,8 @@ public final class ModuleSettings {
     boolean isServedFromRepository =
         all(folder, key -> true)
             .anyMatch(property -> !property.keyPlace().file().startsWith(sourceFolder));
+    // The settings are unknown if a key turns on a configuration service, if an import names
+    // anything but a config server of this repository, or if a client library fetches them.
     return has(folder, REMOTE_CONFIG_KEY.asMatchPredicate())
         || all(folder, key -> key.startsWith("spring.config.import"))
             .anyMatch(

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 
 /** Recognizes mechanisms that let only one instance of a service act at a time. */
 public final class MutualExclusion {
+
+  /** The names of methods that acquire a lock or test for leadership. */
   private static final Set<String> LOCKING_METHODS = LibraryNames.of("locks.yaml").all("guarding");
+
   private static final NamePattern GUARD_ANNOTATION =
       NamePattern.of("(?i).*(lock|leader|singleton).*");
 
@@ -34,12 +37,16 @@ public final class MutualExclusion {
 
   private MutualExclusion() {}
 
-  /** A guard, by the call or annotation as it is written. */
+  /**
+   * A guard: a lock, leader check or row lock that protects some work.
+   *
+   * @param what the name of the call or annotation, as it is written
+   */
   public record Guard(String what, SourceLocation at) {}
 
   /** The guard that a method acquires itself or is annotated with. */
   public static Optional<Guard> of(TracedMethod method) {
-    return of(method, site -> true);
+    return of(method, /* mayLockRows= */ site -> true);
   }
 
   /** The guard on the path to an effect. Rows locked after the effect do not protect it. */
@@ -49,6 +56,11 @@ public final class MutualExclusion {
         .findFirst();
   }
 
+  /**
+   * Returns the first guard of a method.
+   *
+   * @param mayLockRows selects the calls whose callees are searched for row locks
+   */
   private static Optional<Guard> of(TracedMethod method, Predicate<CallSite> mayLockRows) {
     for (AnnotationUse use : method.method().annotations()) {
       // ShedLock's annotation does nothing unless the application enables it.
@@ -72,9 +84,11 @@ public final class MutualExclusion {
   /** Whether a call acquires any kind of lock, or claims work in a database. */
   private static boolean acquiresLock(TracedMethod method, CallSite site) {
     String name = site.call().text();
+    // A name such as claimJob counts only if the caller looks at the result, and the call reaches a
+    // database.
     boolean looksLikeClaim = name.matches("(claim|lock)([A-Z]\\w*)?") && site.isResultUsed();
     return LOCKING_METHODS.contains(name)
-        || locksRows(method, site, 0)
+        || locksRows(method, site, /* remainingDepth= */ 0)
         || (looksLikeClaim && method.leadsTo(site, effect -> effect.is(SideEffect.Kind.DATABASE)));
   }
 
@@ -111,6 +125,8 @@ public final class MutualExclusion {
   }
 
   private static boolean locksRows(AnnotationUse use) {
+    // Spring Data's @Lock locks rows unless it is optimistic. Another annotation, such as @Query,
+    // may hold a locking statement.
     return use.name().equals("Lock")
         ? use.all().stream().noneMatch(value -> value.text().contains("OPTIMISTIC"))
         : use.all().stream().anyMatch(value -> locksRows(value.text()));

@@ -20,6 +20,7 @@ public record PropertyAccess(AstNode object, String property, AstNode at, AstNod
   public static List<PropertyAccess> reads(TracedMethod method, AstNode within) {
     List<PropertyAccess> reads = new ArrayList<>();
     for (AstNode code : within.all(node -> true)) {
+      // Any call without arguments is taken for a getter.
       if (code.is(Kind.CALL) && code.arguments().isEmpty()) {
         reads.add(
             new PropertyAccess(
@@ -43,6 +44,7 @@ public record PropertyAccess(AstNode object, String property, AstNode at, AstNod
               new PropertyAccess(
                   object(code.receiver().root(Kind.CALL)), property, code, code.last()));
         }
+        // An arithmetic unary operator is ++ or --. The first part is the target of the change.
       } else if (code.is(Kind.ASSIGN)
           || (code.is(Kind.UNARY) && ArithmeticExpressions.isArithmetic(code))) {
         field(
@@ -56,6 +58,10 @@ public record PropertyAccess(AstNode object, String property, AstNode at, AstNod
     return writes;
   }
 
+  /**
+   * Returns the access if {@code field} names a field, as {@code order.total} does, or a bare
+   * {@code total} that is no variable.
+   */
   private static Optional<PropertyAccess> field(
       TracedMethod method, AstNode field, AstNode at, AstNode value) {
     if (field.is(Kind.FIELD)) {
@@ -66,6 +72,7 @@ public record PropertyAccess(AstNode object, String property, AstNode at, AstNod
         : Optional.empty();
   }
 
+  /** A call without a receiver is made on {@code this}. */
   private static AstNode object(AstNode receiver) {
     return receiver.is(Kind.NONE) ? thisNode(receiver) : receiver;
   }

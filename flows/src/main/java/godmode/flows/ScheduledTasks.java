@@ -33,6 +33,7 @@ public final class ScheduledTasks {
   /**
    * A call that schedules a recurring task.
    *
+   * @param type the type that contains the call
    * @param method the method that makes the call
    * @param tasks the methods that it starts
    */
@@ -69,6 +70,8 @@ public final class ScheduledTasks {
     if (!SCHEDULER_TYPE.matches(callSite.on()) || !call.calls(REPEATING)) {
       return false;
     }
+    // With two arguments, schedule() repeats only if the second is a trigger. With more, only a
+    // Timer has a period; an executor has a delay and its unit.
     return call.calls("schedule", 2)
         // "rigger" matches both "trigger" and "cronTrigger".
         ? call.last().any(code -> code.type().endsWith("Trigger") || code.text().endsWith("rigger"))
@@ -81,7 +84,8 @@ public final class ScheduledTasks {
     method.callSites(registration::repeats).forEach(callSite -> tasks.addAll(callSite.targets()));
     for (AstNode argument : call.arguments()) {
       Optional<JavaType> task = method.typeOf(argument).flatMap(method.program()::resolve);
-      task.ifPresent(taskType -> tasks.addAll(method.program().methods(taskType, "run", 0)));
+      task.ifPresent(
+          taskType -> tasks.addAll(method.program().methods(taskType, "run", /* arguments= */ 0)));
     }
     scheduledMethods.addAll(tasks);
     registrations.add(registration);

@@ -10,9 +10,16 @@ import java.util.stream.Collectors;
 
 /** Distinguishes the services of a repository from its tools. */
 final class ServiceModuleClassifier {
+
+  /**
+   * The annotations ("handlers") and supertypes ("handler-types") of classes that serve requests or
+   * run jobs.
+   */
   private static final LibraryNames NAMES = LibraryNames.of("containers.yaml");
 
   private final Modules modules;
+
+  /** Tells which runnable programs include a module. */
   private final ModuleTypes types;
 
   /** The folders of the programs that handle requests, messages or schedules. */
@@ -37,8 +44,12 @@ final class ServiceModuleClassifier {
   /** Whether the repository has services, and only other programs run the module in a folder. */
   boolean isTool(String folder) {
     return !serviceFolders.isEmpty()
+        // A library that no runnable program is known to include might belong to a service, so it
+        // is no tool.
         && types.startedFrom(folder).stream()
-            .allMatch(program -> modules.isStartable(program) && !serviceFolders.contains(program));
+            .allMatch(
+                programFolder ->
+                    modules.isStartable(programFolder) && !serviceFolders.contains(programFolder));
   }
 
   private static boolean isEntryPoint(TracedMethod method) {

@@ -35,6 +35,8 @@ public record SharedValueAnalysis(TracedMethod method) {
         .filter(outer -> outer.is(Kind.CALL))
         .map(AstNode::receiver)
         .forEach(expressions::add);
+    // The list grows while it is read. A variable takes its value from its assignments, and from
+    // the arguments of calls on it, such as setters.
     for (int i = 0; i < expressions.size(); i++) {
       for (String variable : variables(expressions.get(i)).toList()) {
         if (variables.add(variable)) {
@@ -42,7 +44,7 @@ public record SharedValueAnalysis(TracedMethod method) {
           method
               .values()
               .callsOn(variable)
-              .forEach(receiver -> expressions.addAll(receiver.arguments()));
+              .forEach(callOnVariable -> expressions.addAll(callOnVariable.arguments()));
         }
       }
     }
@@ -69,6 +71,7 @@ public record SharedValueAnalysis(TracedMethod method) {
         .anyMatch(
             outer ->
                 outer.is(Kind.LAMBDA)
+                    // The text of a lambda node lists its parameters, separated by commas.
                     && List.of(outer.text().split(",", -1)).contains(name.text()));
   }
 }

@@ -26,6 +26,7 @@ public final class SqlStatements {
   /** Prefixes an update that is repeated for several rows within one SQL string. */
   static final String EACH = "/* each */";
 
+  /** The annotations that hold a statement, such as {@code @Query}. */
   private static final Set<String> ANNOTATIONS = LibraryNames.of("stores.yaml").all("statements");
 
   /** Finds a word in the path of a file that may be a MyBatis mapper. */
@@ -81,6 +82,7 @@ public final class SqlStatements {
   public Optional<String> of(CallSite callSite) {
     AstNode call = callSite.call();
     Optional<JavaType> store = callSite.receiver().flatMap(program::resolve);
+    // A receiver from a library, such as JdbcTemplate, is given the SQL as a string argument.
     if (store.isEmpty()) {
       return call.arguments().stream()
           .filter(argument -> argument.is(Kind.TEXT))
@@ -96,6 +98,7 @@ public final class SqlStatements {
         if (use.isPresent()) {
           String text =
               String.join(" ", use.get().first("value").stream().map(StringValue::text).toList());
+          // MyBatis allows its XML tags in an annotation, inside a script element.
           return Optional.of(text.contains("<script>") ? plain(text) : text);
         }
       }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * An SQL update, in lowercase and with {@code ?} for each parameter.
  *
  * @param sets the new value of each column
+ * @param where the text of the WHERE clause; empty if there is none
  * @param each whether it is one of several statements in one string, of which drivers count only
  *     the first
  */
@@ -69,7 +70,8 @@ public record SqlUpdate(Map<String, String> sets, String where, boolean each) {
   }
 
   private Condition condition(String column) {
-    // Adding to all rows above a bound renumbers them; nothing can run out.
+    // A decrease is guarded by "stock > ?" or "stock - ? > 0". For an increase only the second form
+    // counts, because adding to all rows above a bound renumbers them, and nothing can run out.
     String amountComparison =
         sets.getOrDefault(column, "").contains("-") ? "([-+][^<>=]*)?>" : "[-+][^<>=]*>";
     if (column.matches(VERSION_COLUMN) && hasCondition(column, "=")) {
@@ -78,6 +80,8 @@ public record SqlUpdate(Map<String, String> sets, String where, boolean each) {
     if (isComputedFromItself(column) && hasCondition(column, amountComparison)) {
       return Condition.AMOUNT;
     }
+    // A change of state can be guarded by any state column or by a flag such as is_paid. Any other
+    // column must itself be in the condition.
     return hasCondition(
             column.matches(STATE_COLUMN) ? STATE_COLUMN + "|" + DONE_FLAG_COLUMN : column,
             COMPARISON)
@@ -104,6 +108,7 @@ public record SqlUpdate(Map<String, String> sets, String where, boolean each) {
    * amount.
    */
   public boolean isRelativeUpdate() {
+    // Incrementing a version is optimistic locking, and no change of an amount.
     return sets.keySet().stream()
             .anyMatch(name -> isComputedFromItself(name) && !name.matches(VERSION_COLUMN))
         && (condition() == Condition.AMOUNT || condition() == Condition.NONE);

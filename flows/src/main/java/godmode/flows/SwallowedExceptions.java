@@ -12,11 +12,17 @@ import java.util.regex.Pattern;
 public final class SwallowedExceptions {
   private static final Pattern ALL_FAILURES =
       Pattern.compile("(java\\.lang\\.)?(Runtime)?(Exception|Throwable)");
+
+  /** Matches the usual names of loggers, and those of {@code System.out} and {@code System.err}. */
   private static final Pattern LOGGER = Pattern.compile("(?i)log|logger|log_|_log|out|err");
 
   private SwallowedExceptions() {}
 
-  /** The catch-all handler, if every handler does nothing but log or run allowed code. */
+  /**
+   * The catch-all handler, if every handler does nothing but log or run allowed code.
+   *
+   * @param allowed accepts further statements that do not count as handling the exception
+   */
   public static Optional<AstNode> handler(AstNode tryBlock, Predicate<AstNode> allowed) {
     boolean doAllOnlyLog =
         tryBlock.parts(Kind.CATCH).stream().allMatch(catchClause -> onlyLogs(catchClause, allowed));
@@ -41,10 +47,12 @@ public final class SwallowedExceptions {
     return tryBlock.parts(Kind.CATCH).stream()
         .anyMatch(
             catchClause ->
-                types.contains(catchClause.type()) && onlyLogs(catchClause, code -> false));
+                types.contains(catchClause.type())
+                    && onlyLogs(catchClause, /* allowed= */ statement -> false));
   }
 
   private static boolean onlyLogs(AstNode handler, Predicate<AstNode> allowed) {
+    // The last part of a catch clause is its block. An empty block does not log.
     List<AstNode> statements = handler.last().parts();
     return !statements.isEmpty()
         && statements.stream().allMatch(code -> logs(code) || allowed.test(code));

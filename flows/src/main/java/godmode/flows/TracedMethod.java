@@ -38,7 +38,12 @@ import org.jspecify.annotations.Nullable;
 public final class TracedMethod {
   private final CallTracer tracer;
   private final Program.Declared<Method> declared;
+
+  /**
+   * The values assigned to each variable. This field and the next two are computed on first use.
+   */
   private @Nullable VariableDefinitions definitions;
+
   private @Nullable Set<String> localNames;
   private @Nullable List<PropertyAccess> propertyWrites;
 
@@ -129,7 +134,7 @@ public final class TracedMethod {
     return propertyWrites;
   }
 
-  /** The type of the repository on which a call is made. */
+  /** The type on which a call is made, if the reviewed code declares it. */
   public Optional<JavaType> receiver(CallSite site) {
     return site.receiver().flatMap(program()::resolve);
   }
@@ -184,6 +189,8 @@ public final class TracedMethod {
     return tracedEffects(
             effect ->
                 test.test(effect.effect())
+                    // The HANDLER context marks a call that runs only after a failure, as in a
+                    // catch block.
                     && !effect.anyCallSite(site -> site.is(CallSite.Context.HANDLER)))
         .toList();
   }
@@ -199,7 +206,7 @@ public final class TracedMethod {
 
   /** Whether one of its calls has such an effect, directly or transitively. */
   public boolean leadsTo(CallSite site, Predicate<SideEffect> test) {
-    return effects(site).anyMatch(last -> last.has(test));
+    return effects(site).anyMatch(effectSite -> effectSite.has(test));
   }
 
   /** The methods of the repository that one of its calls runs. */
@@ -314,9 +321,9 @@ public final class TracedMethod {
   }
 
   /** Whether a matching condition guards a node. */
-  public boolean isDecidedBy(AstNode node, Predicate<AstNode> question) {
+  public boolean isDecidedBy(AstNode node, Predicate<AstNode> isWantedNode) {
     return BranchCondition.before(body(), node).stream()
-        .anyMatch(choice -> values().dependsOn(choice.condition(), question));
+        .anyMatch(choice -> values().dependsOn(choice.condition(), isWantedNode));
   }
 
   /** Whether it runs in a transaction that may write. */

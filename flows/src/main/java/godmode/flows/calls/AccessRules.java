@@ -11,8 +11,17 @@ import java.util.Set;
 
 /** The rules of Spring Security in one application, which say what routes ask for a token. */
 final class AccessRules {
+
+  /**
+   * The names of Spring Security's methods that select requests ("request-matchers") and that
+   * demand authentication ("protecting").
+   */
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
-  private static final RequestPattern ANY_REQUEST = RequestPattern.of("", "/**");
+
+  /** Lets a pattern match every HTTP method. */
+  private static final String NO_VERB = "";
+
+  private static final RequestPattern ANY_REQUEST = RequestPattern.of(NO_VERB, "/**");
 
   /** Whether a request must be authenticated. */
   enum Access {
@@ -66,6 +75,7 @@ final class AccessRules {
 
   private static void collect(AstNode code, List<Rule> rules) {
     code.parts().forEach(part -> collect(part, rules));
+    // A rule is a call on a matcher, as in requestMatchers("/a").permitAll().
     if (code.is(AstNode.Kind.CALL) && code.receiver().calls(NAMES.all("request-matchers"))) {
       Access access =
           code.calls("permitAll")
@@ -82,13 +92,14 @@ final class AccessRules {
             && arguments.get(0).text().matches("GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS");
     String verb = hasVerb ? arguments.get(0).text() : "";
     List<AstNode> paths = arguments.subList(hasVerb ? 1 : 0, arguments.size());
+    // A matcher without a path, such as anyRequest(), selects all paths.
     if (paths.isEmpty()) {
       return List.of(new RequestPattern(verb, ANY_REQUEST.path()));
     }
     // A computed path, or a wildcard for several segments in the middle, cannot be compared.
     return paths.stream().allMatch(it -> it.is(AstNode.Kind.TEXT) && !it.text().contains("**/"))
         ? paths.stream()
-            .map(it -> new RequestPattern(verb, RequestPattern.of("", it.text()).path()))
+            .map(it -> new RequestPattern(verb, RequestPattern.of(NO_VERB, it.text()).path()))
             .toList()
         : List.of();
   }
@@ -103,6 +114,8 @@ final class AccessRules {
   private static Access of(RequestPattern route, List<Rule> rules) {
     Set<Access> possibleAccess = EnumSet.noneOf(Access.class);
     for (Rule rule : rules) {
+      // A rule with a computed pattern may match anything. overlaps() expands ** only in its
+      // argument, so a route with ** is also tested the other way round.
       if (rule.patterns().isEmpty()
           || rule.patterns().stream()
               .anyMatch(
@@ -111,6 +124,7 @@ final class AccessRules {
                           || (route.path().contains("**") && pattern.overlaps(route)))) {
         possibleAccess.add(rule.access());
       }
+      // A rule that covers the whole route leaves no request for the later ones.
       if (rule.patterns().stream().anyMatch(route::isWithin)) {
         return possibleAccess.size() == 1 ? rule.access() : Access.UNKNOWN;
       }
