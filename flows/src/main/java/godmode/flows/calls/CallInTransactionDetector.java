@@ -30,13 +30,16 @@ public final class CallInTransactionDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
-    // Constructors and private methods bypass the transaction proxy.
+    // Constructors, which are named "new", and private methods bypass the transaction proxy.
     boolean isWholeMethodTransactional =
         !method.method().name().equals("new")
             && !method.method().isPrivate()
             && FrameworkAnnotations.requestedTransaction(
                     method.program(), method.type(), method.method())
                 .isPresent();
+    // An inline effect runs in the method's own thread, before it returns. Without the annotation,
+    // only a call inside a programmatic transaction (TEMPLATE) counts; first() is the method's own
+    // call.
     Predicate<TracedSideEffect> isCallInTransaction =
         effect ->
             (effect.effect().is(SideEffect.Kind.REMOTE_CALL)
@@ -47,7 +50,7 @@ public final class CallInTransactionDetector extends JavaCodeDetector {
                     : effect.first().is(CallSite.Context.TEMPLATE));
     List<TracedSideEffect> calls = method.tracedEffects(isCallInTransaction).toList();
     if (calls.isEmpty() && isWholeMethodTransactional) {
-      // Clients are often behind layers that only delegate.
+      // Clients are often behind layers that only delegate, so the search goes one call deeper.
       calls = method.distantEffects().stream().filter(isCallInTransaction).toList();
     }
     return calls.isEmpty() ? Stream.empty() : Stream.of(flow(method, calls));
@@ -75,6 +78,7 @@ public final class CallInTransactionDetector extends JavaCodeDetector {
             .sorted(Comparator.comparing(effect -> !effect.effect().writes()))
             .toList();
     TracedSideEffect mainCall = calls.get(0);
+    // @Transactional opens nothing without a transaction manager, as with MongoDB alone.
     boolean isTransactionOpen =
         mainCall.first().is(CallSite.Context.TEMPLATE)
             || method.program().disabledCode().opensTransactions(method.type());
@@ -85,6 +89,7 @@ public final class CallInTransactionDetector extends JavaCodeDetector {
     calls.forEach(call -> flow.steps(call.steps()));
     List<String> calledNames =
         calls.stream().map(SagaDetector::words).distinct().limit(MAX_NAMED_CALLS).toList();
+    // This is the annotation of a framework for distributed transactions, if there is one.
     Optional<AnnotationUse> coordinator = SagaDetector.coordinator(method);
     SourceLocation at = mainCall.callSite().call().at();
     flow.fact(Attributes.CALLED, String.join(", ", calledNames), at)
@@ -116,6 +121,7 @@ public final class CallInTransactionDetector extends JavaCodeDetector {
                 allEffects.stream()
                     .limit(Math.max(0, allEffects.lastIndexOf(call)))
                     .filter(effect -> effect.effect().changesDatabase() && effect.isInline())
+                    // A write in another branch than the call never runs together with it.
                     .filter(write -> !SagaDetector.areApart(write, call))
                     .limit(1))
         .findFirst();

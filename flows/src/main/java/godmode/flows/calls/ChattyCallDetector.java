@@ -37,6 +37,8 @@ public final class ChattyCallDetector extends JavaCodeDetector {
   /**
    * The calls that one request repeats to one service.
    *
+   * @param request the method that handles the request
+   * @param at the loop, or else the first of the calls
    * @param times how often, as a phrase: {@code 3 times} or {@code once per element of orders}
    */
   private record Repeated(
@@ -71,6 +73,8 @@ public final class ChattyCallDetector extends JavaCodeDetector {
       }
     }
     // One host may front several services, but a client talks to one of them.
+    // The key is the calling class, the type of the client and the host. A conditional call may not
+    // run, and is not counted.
     Map<List<?>, List<TracedSideEffect>> byClient = new LinkedHashMap<>();
     for (TracedSideEffect effect : calls) {
       host(request, effect)

@@ -46,6 +46,7 @@ final class CircuitBreakers {
     if (settings.isWritten(MESH_BREAKER)) {
       return Optional.of(CallProtection.MESH);
     }
+    // The switch can be set in the calling module, or in the module that declares the Feign client.
     if (client.filter(type -> breaksFeign(folder) || breaksFeign(type.folder())).isPresent()) {
       return Optional.of(CallProtection.FEIGN_BREAKERS);
     }
@@ -90,6 +91,7 @@ final class CircuitBreakers {
 
   /** Whether the caller catches the call's exceptions and continues. */
   private static boolean swallowsFailure(CallChainStep call) {
+    // Reactor handles a failure with operators such as onErrorResume.
     return call.callSite().statement().any(code -> code.text().startsWith("onError"))
         || call.in().body().enclosingTryBlocks(call.code()).stream()
             .map(tryBlock -> tryBlock.parts(Kind.CATCH))

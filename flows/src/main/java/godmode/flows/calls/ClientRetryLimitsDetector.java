@@ -34,13 +34,20 @@ import java.util.stream.Stream;
 public final class ClientRetryLimitsDetector implements Detector {
   private static final Pattern ZUUL = Pattern.compile(".*:spring-cloud-starter-(netflix-)?zuul");
   private static final Pattern SPRING_RETRY = Pattern.compile(".*:spring-retry");
+
+  /** The spellings of Feign's standard retryer in a {@code new} expression. */
   private static final Set<String> RETRYER_TYPES =
       Set.of("Retryer.Default", "feign.Retryer.Default", "Default", "DefaultRetryer");
 
   /** The default number of attempts of Feign's {@code Retryer.Default}. */
   private static final int FEIGN_ATTEMPTS = 5;
 
-  /** How often one library sends a request. */
+  /**
+   * How often one library sends a request.
+   *
+   * @param value the number of attempts, including the first
+   * @param setting how reports name the setting that holds this number
+   */
   private record Attempts(String library, Limit.Value value, String setting, SourceLocation at) {}
 
   @Override
@@ -55,6 +62,7 @@ public final class ClientRetryLimitsDetector implements Detector {
     Set<Limit> limits = new LinkedHashSet<>();
     for (JavaType client : feign.used()) {
       Map<String, List<Attempts>> attemptsByFolder = new HashMap<>();
+      // Only calls from runnable modules count, because their settings are known to apply.
       for (RemoteCall call : feign.direct(client).toList()) {
         String owner = RetriedCallLimitsDetector.moduleOf(call.in());
         List<Attempts> retries =
@@ -67,7 +75,8 @@ public final class ClientRetryLimitsDetector implements Detector {
       }
     }
     for (Module module : Modules.of(repository).startable()) {
-      ofZuul(module, settings).ifPresent(it -> limits.add(limit(module.id(), "", it)));
+      ofZuul(module, settings)
+          .ifPresent(it -> limits.add(limit(module.id(), /* target= */ "", it)));
     }
     for (Limit limit : limits) {
       sink.of(
@@ -77,6 +86,10 @@ public final class ClientRetryLimitsDetector implements Detector {
     }
   }
 
+  /**
+   * Returns the limit on the attempts of a module's calls to a target; an empty target stands for
+   * all.
+   */
   private static Limit limit(String owner, String target, Attempts attempts) {
     return new Limit(
         owner,
@@ -85,7 +98,7 @@ public final class ClientRetryLimitsDetector implements Detector {
         Limit.Scope.towards(target),
         Limit.Kind.ATTEMPTS,
         attempts.value(),
-        new Limit.Setting(attempts.setting(), "", Limit.Unit.NUMBER, attempts.at()));
+        new Limit.Setting(attempts.setting(), /* text= */ "", Limit.Unit.NUMBER, attempts.at()));
   }
 
   /** After a timeout, Ribbon repeats only a GET, unless it is told to repeat all requests. */
@@ -94,6 +107,7 @@ public final class ClientRetryLimitsDetector implements Detector {
     AnnotationUse feignAnnotation = client.annotation("FeignClient").orElseThrow();
     String clientPrefix = feignAnnotation.text("name", "value").orElse("") + ".";
     String retryAllKey = "ribbon.OkToRetryOnAllOperations";
+    // A client without a mapping such as POST only reads, so Ribbon repeats all its requests.
     boolean isRepeated =
         settings
                 .value(folder, clientPrefix + retryAllKey, retryAllKey)
@@ -118,6 +132,7 @@ public final class ClientRetryLimitsDetector implements Detector {
   private static Optional<Attempts> retryer(RemoteCall call, AnnotationUse client) {
     List<JavaType> providers =
         call.in().visibleTypes().stream().filter(it -> it.imports("feign.Retryer")).toList();
+    // Without a Retryer of its own, Feign retries only in releases before Spring Cloud Camden.
     if (providers.isEmpty()) {
       return call.in()
           .module()
@@ -173,10 +188,15 @@ public final class ClientRetryLimitsDetector implements Detector {
         SpringCloudRelease.retriesByDefault(module)
             ? retryableSetting.orElse("true").equals("true")
             : retryableSetting.orElse("").equals("true") && module.dependsOn(SPRING_RETRY);
-    return ofRibbon(module.folder(), "", settings).filter(unused -> retries);
+    return ofRibbon(module.folder(), /* prefix= */ "", settings).filter(unused -> retries);
   }
 
-  /** Ribbon retries on each server that it tries. Empty unless one of the two counts is written. */
+  /**
+   * Ribbon retries on each server that it tries. Empty unless one of the two counts is written.
+   *
+   * @param prefix the client's name and a dot, for its own settings; empty for the general ones
+   *     only
+   */
   private static Optional<Attempts> ofRibbon(
       String folder, String prefix, ModuleSettings settings) {
     String sameServerKey = "ribbon.MaxAutoRetries";

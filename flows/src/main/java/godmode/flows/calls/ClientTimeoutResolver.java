@@ -48,7 +48,14 @@ final class ClientTimeoutResolver {
   private static final int MAX_DEPTH = 4;
 
   private final ConstructedClient client;
+
+  /**
+   * The client's entry in {@code timeouts.yaml}. Its {@code says(key, name)} tests a name against
+   * the patterns under a key.
+   */
   private final ClientLibrary library;
+
+  /** The method that creates the client. */
   private final TracedMethod method;
 
   /**
@@ -87,8 +94,11 @@ final class ClientTimeoutResolver {
       return Optional.of(Timeout.set(time()));
     }
     if (isSetForAll(method.repository(), method.type(), library)) {
+      // SET is a timeout that exists, but whose duration is not known.
       return Optional.of(Timeout.SET);
     }
+    // The key "unknown" lists the annotations and calls that may supply a timeout which cannot be
+    // analyzed. A builder that a framework injects may have been configured elsewhere too.
     boolean mayBeSetElsewhere =
         method.method().annotations().stream().anyMatch(use -> library.says("unknown", use.name()))
             || relatedCode().anyMatch(node -> node.any(code -> library.says("unknown", code)))
@@ -98,6 +108,10 @@ final class ClientTimeoutResolver {
     return mayBeSetElsewhere ? Optional.empty() : DefaultTimeouts.of(client);
   }
 
+  /**
+   * Whether a node sets a timeout where the client is created. Among its users, only {@link
+   * #limitsRequest} counts.
+   */
   private static boolean isLimit(AstNode code) {
     return limitsRequest(code) || (code.is(Kind.CALL) && TIMEOUT_SETTER.matches(code.text()));
   }
@@ -110,6 +124,7 @@ final class ClientTimeoutResolver {
   /** The operations on this client, excluding other clients that the same method creates. */
   private Stream<AstNode> relatedCode() {
     Set<String> clientVariables = new HashSet<>(method.values().derivedFrom(client.code()));
+    // What is done to the builder counts as done to the client.
     if (client.code().calls("build")) {
       clientVariables.add(client.code().root(Kind.CALL).name());
       clientVariables.add(ConstructedClient.builder(method, client.code()).name());
@@ -164,25 +179,30 @@ final class ClientTimeoutResolver {
         method.type().bodies().stream()
             .flatMap(body -> body.all(code -> code.text().startsWith("set")).stream());
     return Stream.concat(Stream.of(client.code()), setterCalls)
+        // The key "carriers" lists the calls whose first argument may bring a timeout, such as
+        // setRequestFactory.
         .filter(code -> library.says("carriers", code.is(Kind.NEW) ? "new" : code.text()))
         .flatMap(code -> code.argument(0).stream())
         .anyMatch(argument -> !isPlain(argument, MAX_DEPTH));
   }
 
-  /** Whether a value is created in code whose settings have all been analyzed. */
-  private boolean isPlain(AstNode value, int depth) {
+  /**
+   * Whether a value is created in code whose settings have all been analyzed. The key "plain" lists
+   * the classes and factories that bring no timeout of their own.
+   */
+  private boolean isPlain(AstNode value, int remainingDepth) {
     if (value.is(Kind.NEW)) {
       return library.says("plain", value)
-          && value.parts().stream().allMatch(part -> isPlain(part, depth));
+          && value.parts().stream().allMatch(part -> isPlain(part, remainingDepth));
     }
     if (value.is(Kind.CALL) && !value.isOwnCall()) {
       return library.says("plain", value) || library.says("plain", value.root(Kind.CALL));
     }
     List<AstNode> origins = origins(value);
-    return depth > 0
+    return remainingDepth > 0
         && !origins.isEmpty()
         && !isPassedToOtherClass(value.name())
-        && origins.stream().allMatch(origin -> isPlain(origin, depth - 1));
+        && origins.stream().allMatch(origin -> isPlain(origin, remainingDepth - 1));
   }
 
   /** What a method of the class returns, or what a variable is given in the code that was read. */
@@ -193,6 +213,7 @@ final class ClientTimeoutResolver {
           .toList();
     }
     return creatingBodies.stream()
+        // A parameter comes from a caller, which was not read.
         .filter(body -> body.has(value) && method.parameter(value.name()) < 0)
         .flatMap(body -> new VariableDefinitions(body).of(value.name()).stream())
         .toList();
@@ -204,6 +225,8 @@ final class ClientTimeoutResolver {
         && creatingBodies.stream()
             .flatMap(body -> body.all(Kind.BLOCK).stream())
             .flatMap(block -> block.parts(Kind.CALL).stream())
+            // The class's own methods have been read. Setters are judged by mayReceiveTimeout, and
+            // logging configures nothing.
             .filter(
                 call ->
                     calledBodies(call).findAny().isEmpty() && !call.calls(NON_CONFIGURING_METHOD))

@@ -49,6 +49,7 @@ final class ClientUsageFinder {
   /** The types that receive the client. Empty for a bean that nothing injects. */
   List<JavaType> types() {
     Set<JavaType> receivers = new LinkedHashSet<>();
+    // A client that is no bean stays in the class that creates it, and in its subclasses.
     if (applicationTypes.isEmpty()) {
       receivers.add(client.type());
       receivers.addAll(creatingMethod.program().subtypes(client.type()));
@@ -83,6 +84,7 @@ final class ClientUsageFinder {
     List<Variable> parameters =
         type.methods().stream()
             .filter(method -> !method.equals(creatingMethod.method()))
+            // A setter injects only if it has an annotation such as @Autowired.
             .filter(method -> !method.name().startsWith("set") || !method.annotations().isEmpty())
             .flatMap(method -> method.parameters().stream())
             .filter(parameter -> canHoldClient(parameter.type()))
@@ -91,6 +93,7 @@ final class ClientUsageFinder {
     boolean hasGeneratedConstructor = parameters.isEmpty() && !type.annotations().isEmpty();
     Stream<Variable> fields =
         type.fields().stream()
+            // A field with an initializer gets its value from there, and not by injection.
             .filter(field -> canHoldClient(field.type()) && field.value().is(Kind.NONE))
             .filter(field -> hasGeneratedConstructor || !field.annotations().isEmpty());
     return Stream.concat(parameters.stream(), fields);
@@ -113,6 +116,7 @@ final class ClientUsageFinder {
       return creatingMethod.method().has("Primary");
     }
     String name = qualifier.orElse(variable.name());
+    // If no other bean has the name, nothing rules this one out.
     return (qualifier.isEmpty() && creatingMethod.method().has("Primary"))
         || name.equals(beanName(creatingMethod.method()))
         || competingBeans.stream().map(ClientUsageFinder::beanName).noneMatch(name::equals);
@@ -126,6 +130,8 @@ final class ClientUsageFinder {
   List<RemoteCall> calls() {
     boolean isLocalVariable =
         creatingMethod.any(code -> code.is(Kind.LOCAL) && code.has(client.code()));
+    // A client in a local variable that is no bean is called in the same method, if it has any
+    // calls there.
     List<RemoteCall> callsInCreatingMethod =
         isLocalVariable && applicationTypes.isEmpty() ? calls(creatingMethod).toList() : List.of();
     return !callsInCreatingMethod.isEmpty()
@@ -139,6 +145,7 @@ final class ClientUsageFinder {
   private Stream<RemoteCall> calls(TracedMethod method) {
     return method
         .callSites(
+            // A call sends a request if it has a known effect, or is a method such as exchange().
             callSite -> callSite.effect().isPresent() || callSite.call().calls(EXCHANGING_METHODS))
         .filter(
             callSite ->

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /**
  * A remote client and the place where it is constructed.
  *
+ * @param library its entry in {@code timeouts.yaml}, with the patterns that describe this kind of
+ *     client
  * @param in the method that constructs it, or the field whose value it is
  * @param code the constructor call or factory call
  */
@@ -26,7 +28,9 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
   /** The clients that a type constructs. */
   static List<ConstructedClient> in(ParsedRepository repository, JavaType type) {
     return AstNodeContext.in(type, ClientLibrary::mayMake).stream()
-        // Created only to get its body readers, and then discarded.
+        // A RestTemplate whose getMessageConverters() is called at once is only created to get its
+        // body
+        // readers, and then discarded.
         .filter(
             site ->
                 !site.method()
@@ -75,6 +79,7 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
       Stream<AstNode> fieldValue = method.type().field(root.name()).map(Variable::value).stream();
       root =
           Stream.concat(method.values().of(root.name()).stream(), fieldValue)
+              // NONE is the value of a field without an initializer.
               .filter(value -> !value.is(Kind.NONE))
               .map(value -> value.root(Kind.CALL))
               .findFirst()
@@ -90,6 +95,8 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
   /** The variable or field that keeps it; empty if none does. */
   String holder() {
     AstNode chain = in.body().chainFrom(code);
+    // A field's initializer is modeled as a method with the field's name, whose whole body is the
+    // value.
     return chain.equals(in.body())
         ? in.method().name()
         : in.body().ancestors(chain).get(0).assigned();
@@ -97,7 +104,7 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
 
   /** Whether it can be kept in such a type, or called on it. */
   boolean fits(String type) {
-    // Each service of gRPC has a stub of its own.
+    // Each service of gRPC has a stub of its own: OrdersGrpc creates an OrdersBlockingStub.
     return library.says("types", type)
         && (!type.endsWith("Stub")
             || type.contains(code.receiver().text().replaceFirst("Grpc$", "Blocking")));
@@ -105,6 +112,7 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
 
   /** Whether the constructing method returns it. */
   boolean isReturned() {
+    // The stand-in for a field's initializer is not among the methods of the type.
     return fits(in.method().result()) && type().methods().contains(in.method());
   }
 }

@@ -7,7 +7,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The default timeouts of clients. Spring picks its HTTP library from the class path. */
+/**
+ * The default timeouts of clients. Spring picks its HTTP library from the class path. {@code
+ * Timeout.SET} is a default that is short enough to count as configured, and {@code Timeout.NONE}
+ * means that the client waits indefinitely.
+ */
 final class DefaultTimeouts {
   private static final Timeout APACHE_5 = Timeout.of(ResponseTimeout.APACHE_DEFAULT);
   private static final Pattern HTTP_CLIENT_5 = Pattern.compile(".*:httpclient5(-fluent)?");
@@ -46,7 +50,8 @@ final class DefaultTimeouts {
     if (name.equals("ClientBuilder") && module.filter(DefaultTimeouts::hasCxf).isPresent()) {
       return Optional.of(Timeout.SET);
     }
-    // A default that the code can be compared with needs no decision.
+    // The library's entry has a "default" if it is short enough to count as configured, and a
+    // "long-default" if it is longer. Without either, the client waits indefinitely.
     LibraryNames entry = client.library().entry();
     if (!entry.any("default").isEmpty()) {
       return Optional.of(Timeout.set(entry.any("default").iterator().next()));

@@ -48,6 +48,7 @@ public final class DubboRetryDetector extends JavaCodeDetector {
   protected Stream<CodeFlowMatch> find(ParsedRepository repository, JavaType type) {
     return type.fields().stream()
         .filter(field -> RpcCallRecognizer.isReference(type, field))
+        // A reference that sets one of these attributes does not use the default.
         .filter(
             field ->
                 field.annotations().stream().allMatch(use -> use.first(RETRY_ATTRIBUTES).isEmpty()))
@@ -71,7 +72,8 @@ public final class DubboRetryDetector extends JavaCodeDetector {
       TracedMethod method, Variable field, CallSite callSite, TracedSideEffect repeatedEffect) {
     CodeFlowMatch flow = method.flow(CodeFlowKind.RETRIED_CALL);
     flow.step("Dubbo sends a request of " + field.name() + " up to three times", field.at());
-    RetriedCallDetector.facts(flow, "Dubbo", repeatedEffect.effect().description(), false);
+    RetriedCallDetector.facts(
+        flow, "Dubbo", repeatedEffect.effect().description(), /* hasKey= */ false);
     return flow.step("{} sends one", callSite.call()).steps(repeatedEffect.steps());
   }
 
@@ -82,31 +84,35 @@ public final class DubboRetryDetector extends JavaCodeDetector {
         call.implementations()
             .filter(implementation -> RpcServers.dubbo(implementation.type()).isPresent())
             .toList();
+    // With no or several implementations, the code that a retry runs is unknown.
     if (implementations.size() != 1) {
       return Optional.empty();
     }
     JavaType service = implementations.get(0).type();
     return RedeliveryEffects.repeated(implementations.get(0))
+        // A service that detects duplicates is safe to retry.
         .filter(repetition -> !repetition.isDeduplicated())
         .map(RedeliveryEffects::event)
         .findFirst()
+        // The provider can change the retries too, in its annotation or its settings.
         .filter(effect -> RpcServers.dubbo(service).orElseThrow().first(RETRY_ATTRIBUTES).isEmpty())
         .filter(
             effect ->
-                !isDecided(method.repository(), method.type())
-                    && !isDecided(method.repository(), service));
+                !mayConfigureRetries(method.repository(), method.type())
+                    && !mayConfigureRetries(method.repository(), service));
   }
 
   /** Whether the type's module, or one that includes it, may configure Dubbo's retries. */
-  private static boolean isDecided(ParsedRepository repository, JavaType type) {
+  private static boolean mayConfigureRetries(ParsedRepository repository, JavaType type) {
     List<String> applicationFolders = ModuleTypes.of(repository).startedFrom(type.folder());
-    return isDecided(repository, type.folder())
-        || applicationFolders.stream().anyMatch(folder -> isDecided(repository, folder));
+    return mayConfigureRetries(repository, type.folder())
+        || applicationFolders.stream().anyMatch(folder -> mayConfigureRetries(repository, folder));
   }
 
-  private static boolean isDecided(ParsedRepository repository, String folder) {
+  private static boolean mayConfigureRetries(ParsedRepository repository, String folder) {
     ModuleSettings settings = ModuleSettings.of(repository);
     return settings.has(folder, key -> key.matches("dubbo\\..*\\.(retries|cluster)"))
+        // A module with a configuration server may get the setting from any file that mentions it.
         || (settings.isRemote(folder) && settings.isWritten(RETRIES_WORD))
         || Program.of(repository).inModule(folder).stream()
             .anyMatch(

@@ -8,9 +8,18 @@ import java.util.List;
 
 /**
  * Decides what a method makes of a result that is null or empty because a fallback has replaced a
- * failure.
+ * failure. The outcome is REPLACED if the work goes on without the result, EMPTY_FAILS_WORK if it
+ * fails, EMPTY if the method returns the empty result to its caller, and UNCLEAR otherwise.
+ *
+ * @param handling tells whether code of the method reports a failure
+ * @param body the body of the method
  */
 record EmptyResults(FailureHandling handling, AstNode body) {
+
+  /**
+   * The names of "containers" such as {@code Optional}, of their methods that supply a default
+   * ("defaulting"), and of those that leave them empty ("keeping-empty"), such as {@code map}.
+   */
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
 
   /**
@@ -26,7 +35,9 @@ record EmptyResults(FailureHandling handling, AstNode body) {
         || (code.calls("empty", 0) && NAMES.has("containers", code.receiver().text()));
   }
 
-  /** What follows if an expression is empty; {@link FailureHandling#EMPTY} if the method is too. */
+  /**
+   * What follows if an expression is empty; {@link UseOutcome#EMPTY} if the method's result is too.
+   */
   UseOutcome of(AstNode value) {
     List<AstNode> ancestors = body.ancestors(value);
     if (ancestors.isEmpty()) {
@@ -36,12 +47,13 @@ record EmptyResults(FailureHandling handling, AstNode body) {
     // A result that is a statement of its own (BLOCK) is not used, so it cannot fail the work.
     return switch (outer.kind()) {
       case CALL -> outer.receiver().equals(value) ? ofCall(outer) : UseOutcome.UNCLEAR;
+      // A return inside a lambda does not end the method.
       case RETURN ->
           ancestors.stream().anyMatch(it -> it.is(AstNode.Kind.LAMBDA))
               ? UseOutcome.UNCLEAR
               : UseOutcome.EMPTY;
       case BLOCK -> UseOutcome.REPLACED;
-      case IF, UNARY -> ofTest(value, false);
+      case IF, UNARY -> ofTest(value, /* holdsIfEmpty= */ false);
       case LOCAL -> ofVariable(outer);
       case BINARY ->
           outer.parts().stream().anyMatch(it -> it.is(AstNode.Kind.LITERAL, "null"))
@@ -59,6 +71,8 @@ record EmptyResults(FailureHandling handling, AstNode body) {
       return ofTest(call, call.calls("isEmpty"));
     }
     if (call.calls(NAMES.all("defaulting")) && !call.arguments().isEmpty()) {
+      // A default that is empty too, as in orElse(null), passes the question on to the enclosing
+      // code.
       return isEmpty(call.last()) ? of(call) : ofReplacement(call.last());
     }
     if (call.calls("ifPresent")) {
@@ -81,6 +95,8 @@ record EmptyResults(FailureHandling handling, AstNode body) {
                 .filter(it -> it.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL))
                 .limit(1)
                 .anyMatch(test -> uses.stream().allMatch(test::has));
+    // OPTIONAL means that the work goes on. That is not certain if a later use is unguarded, and
+    // may fail on the empty value.
     return firstOutcome.type() == EdgeType.OPTIONAL && !isGuarded
         ? UseOutcome.UNCLEAR
         : firstOutcome;
@@ -98,6 +114,7 @@ record EmptyResults(FailureHandling handling, AstNode body) {
         || (outer.is(AstNode.Kind.BINARY, "||") && holdsIfEmpty)) {
       return ofTest(outer, holdsIfEmpty != outer.is(AstNode.Kind.UNARY));
     }
+    // The test must be the whole condition, which is part 0.
     if (!outer.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL) || !outer.part(0).equals(test)) {
       return UseOutcome.UNCLEAR;
     }

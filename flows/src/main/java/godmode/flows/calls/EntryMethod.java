@@ -15,6 +15,8 @@ import java.util.Optional;
 /**
  * A method that a framework starts: a route, a listener or a schedule.
  *
+ * @param function its name in reports: a route such as {@code GET /orders}, or else the class and
+ *     method
  * @param owner the id of the module that runs it
  */
 public record EntryMethod(

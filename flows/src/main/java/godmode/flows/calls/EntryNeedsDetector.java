@@ -46,6 +46,7 @@ public final class EntryNeedsDetector implements Detector {
                     it -> ModuleTypes.of(repository).owner(it.method().type().folder()),
                     LinkedHashMap::new,
                     Collectors.toList()));
+    // A gateway has needs even without any Java entry, because of its filters.
     Modules.of(repository).startable().stream()
         .filter(it -> it.dependsOn(NAMES.pattern("gateways")))
         .forEach(
@@ -61,6 +62,8 @@ public final class EntryNeedsDetector implements Detector {
               .report();
           EvidenceSink.Scoped ownerSink = scoped(owner, Environment.DEFAULT, sink);
           boolean areHooksKnown = reportHooks(owner, targets, ownerSink);
+          // Only if every call is accounted for can a rule conclude that the application needs
+          // nothing else.
           if (areHooksKnown && isFollowed(entryMethods.get(0).method(), targets)) {
             ownerSink.inferred(
                 new Claim.WiringSeen(Wiring.Need.allFollowed(owner)),
@@ -76,6 +79,7 @@ public final class EntryNeedsDetector implements Detector {
   private void reportGateway(
       Module gateway, boolean hasEntries, ParsedRepository repository, EvidenceSink sink) {
     EvidenceSink.Scoped ownerSink = scoped(gateway.id(), Environment.DEFAULT, sink);
+    // A gateway with entries gets its hooks reported in detect(), like any other application.
     if (!hasEntries
         && reportHooks(gateway.id(), new UsedTargets(repository, gateway.folder()), ownerSink)) {
       ownerSink.inferred(
@@ -103,15 +107,19 @@ public final class EntryNeedsDetector implements Detector {
    */
   private static boolean reportHooks(
       String owner, UsedTargets targets, EvidenceSink.Scoped ownerSink) {
-    Set<String> reported = new HashSet<>();
+    Set<String> reportedTargets = new HashSet<>();
     boolean areTargetsKnown = true;
     for (TracedMethod hook : targets.unvisitedHooks()) {
       for (UsedTarget usedTarget : targets.of(hook)) {
+        // A use is "addressed" if its target is known. Only a call to a service can have an unknown
+        // address.
         areTargetsKnown &= usedTarget.isAddressed() || usedTarget.kind() != UsedTarget.Kind.SERVICE;
-        // Only a use that may fail the work counts: UNKNOWN or WAITS.
+        // Only a use that may fail the work counts. The edge types are ordered by harm, and end
+        // with
+        // UNKNOWN and WAITS.
         if (usedTarget.type().compareTo(EdgeType.UNKNOWN) >= 0
             && usedTarget.isAddressed()
-            && reported.add(usedTarget.target())) {
+            && reportedTargets.add(usedTarget.target())) {
           String because = hook.name() + " uses it, and may run for any work";
           ownerSink.inferred(
               new Claim.WiringSeen(
@@ -132,6 +140,8 @@ public final class EntryNeedsDetector implements Detector {
     return !entry.dependsOn(NAMES.pattern("calling-libraries"))
         && entry.program().inModule(entry.type().folder()).stream()
             .flatMap(type -> TracedMethod.in(entry.repository(), type))
+            // What remains has no caller and was not reached from an entry. It is harmless only if
+            // it is start-up, command line or dead code.
             .filter(it -> it.method().hasBody() && !targets.isVisited(it) && it.callers().isEmpty())
             .filter(it -> it.has(SideEffect.Kind.REMOTE_CALL) || it.has(SideEffect.Kind.PUBLISH))
             .allMatch(it -> !EntryPointFinder.mayServe(it));
@@ -145,9 +155,10 @@ public final class EntryNeedsDetector implements Detector {
       EvidenceSink sink) {
     entryMethods.stream()
         // A probe sends GET, which a route without a verb serves too.
-        .filter(start -> start.function().startsWith("GET /") || start.function().startsWith("/"))
-        .filter(start -> start.path().equals(probe.path()))
-        .flatMap(start -> targets.of(start.method()).stream())
+        .filter(entry -> entry.function().startsWith("GET /") || entry.function().startsWith("/"))
+        .filter(entry -> entry.path().equals(probe.path()))
+        .flatMap(entry -> targets.of(entry.method()).stream())
+        // The probe fails only with a known target whose failure fails the route (WAITS).
         .filter(usedTarget -> usedTarget.type() == EdgeType.WAITS && !usedTarget.target().isEmpty())
         .collect(
             Collectors.toMap(

@@ -22,10 +22,21 @@ import java.util.stream.Stream;
  * Decides what a method does when one of its calls fails: it may pass the failure on, ignore it, or
  * use a fallback.
  *
+ * <p>The answer is a {@link UseOutcome}, whose type ranks the harm. The work fails with PASSED_ON,
+ * REFUSED (an error response) and UNDONE (nothing is stored). It goes on with IGNORED, REPLACED (by
+ * a fallback), IN_OTHER_THREAD and ONLY_IN_HANDLER. The harm is unknown with UNCLEAR, LATER (in a
+ * task that the work may need) and EMPTY (an empty result replaces the failure).
+ *
  * @param failing the kind of component whose outage makes the call fail
  */
 record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
+
+  /**
+   * The names of exceptions, annotations and operators by which libraries signal and handle
+   * failures.
+   */
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
+
   private static final Set<String> TASK_SUBMITTING_METHODS =
       LibraryNames.of("tracing.yaml").all("submitting");
 
@@ -38,6 +49,8 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     UseOutcome byContext = around(call);
     return usedTarget -> {
       UsedTarget result = usedTarget.atMost(byOperators);
+      // The callee or an operator has replaced the failure by an empty result, so what this method
+      // does with that result decides.
       if (result.outcome() == UseOutcome.EMPTY) {
         result = result.with(new EmptyResults(this, method.body()).of(call.call()));
       }
@@ -54,10 +67,13 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   }
 
   private UseOutcome around(CallSite call) {
+    // The HANDLER context marks a call that runs only after another failure, as in a catch block.
     if (call.is(CallSite.Context.HANDLER)) {
       return UseOutcome.ONLY_IN_HANDLER;
     }
     if (call.is(CallSite.Context.ASYNC) && !isAnswer(call)) {
+      // Nobody waits for a forgotten task, unless it is the very work that a listener or a job
+      // exists for.
       return isForgotten(call) && !isOwnWork(call.call())
           ? UseOutcome.IN_OTHER_THREAD
           : UseOutcome.LATER;
@@ -101,6 +117,7 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     if (!storesData || outcome == UseOutcome.PASSED_ON) {
       return outcome;
     }
+    // A fallback with effects of its own may store the data in another way.
     boolean mayStoreInstead =
         methodsNamed(fallback.get()).stream()
             .map(it -> TracedMethod.of(method.repository(), method.type(), it))
@@ -166,6 +183,8 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   /** Whether a reactive chain runs by itself, or is kept for operators that may recover. */
   private boolean isDetached(CallSite call) {
     List<AstNode> ancestors = method.body().ancestors(call.call());
+    // The chain is subscribed at once, or is kept in a variable while other code subscribes or adds
+    // a fallback.
     return ancestors.stream()
             .anyMatch(outer -> outer.calls("subscribe") && outer.receiver().has(call.call()))
         || (ancestors.stream()
@@ -193,6 +212,7 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
   private boolean isFutureKept(AstNode submission) {
     AstNode chain = method.body().chainFrom(submission);
     List<AstNode> ancestors = method.body().ancestors(chain);
+    // A future is dropped if its chain is a statement of its own, or the whole body of a lambda.
     return chain.calls(NAMES.all("awaiting")) || !ancestors.get(0).is(Kind.BLOCK, Kind.LAMBDA);
   }
 
@@ -202,6 +222,7 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
    */
   private UseOutcome recovered(CallSite call) {
     for (AstNode outer : method.body().ancestors(call.call())) {
+      // A call inside the fallback itself is not protected by it.
       Optional<AstNode> fallback = fallback(outer).filter(it -> !it.has(call.call()));
       if (fallback.isPresent()) {
         AstNode code = fallback.get();
@@ -261,16 +282,25 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     return UseOutcome.PASSED_ON;
   }
 
+  /**
+   * Whether an outage of the failing component throws this exception. The table gives the kind of
+   * component for each exception, or "any".
+   */
   private boolean isOutage(String exception) {
     String affectedKind = NAMES.table("outages").getOrDefault(exception, "");
     return affectedKind.equals("any") || affectedKind.equals(failing.word);
   }
 
+  /**
+   * Whether an exception is known to have another cause, given that it is not this outage: it
+   * belongs to another kind of component, or to none, as {@code NotFoundException} does.
+   */
   private static boolean isOfSomethingElse(String exception) {
     return NAMES.table("outages").containsKey(exception) || NAMES.matches("unrelated", exception);
   }
 
   private UseOutcome byHandler(AstNode tryBlock, AstNode handler) {
+    // The handler returns or throws an HTTP error status.
     if (handler.exitsBlock()
         && handler.last().any(code -> NAMES.has("error-statuses", code.text()))) {
       return UseOutcome.REFUSED;
@@ -305,6 +335,7 @@ record FailureHandling(TracedMethod method, UsedTarget.Kind failing) {
     boolean reportsFailure =
         switch (code.kind()) {
           case THROW -> true;
+          // The list "failing" has words such as "error" and "unavailable".
           case CALL, NAME, FIELD -> NAMES.hasWord("failing", code.text());
           case NEW -> NAMES.hasWord("failing", code.type());
           // An HTTP status of 4xx or 5xx.

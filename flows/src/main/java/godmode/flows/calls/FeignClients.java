@@ -35,11 +35,15 @@ final class FeignClients {
   private static final Pattern TIMEOUT_KEY =
       Pattern.compile("(?i)\\b(read-?timeout|timeout-?in-?milliseconds)\\b");
 
+  /** The setting that turns Hystrix on for Feign: {@code feign.hystrix.enabled}. */
   private static final String HYSTRIX_SWITCH = SpringCloudRelease.HOXTON.breakers();
 
   private final ParsedRepository repository;
   private final Program program;
+
+  /** Tells which runnable modules include a module. */
   private final ModuleTypes types;
+
   private final Map<JavaType, List<RemoteCall>> callsByClient = new HashMap<>();
   private final List<JavaType> usedClients;
 
@@ -60,6 +64,7 @@ final class FeignClients {
               type.methods().stream().flatMap(method -> method.parameters().stream()))
           .map(variable -> new TypeReference(variable.type(), type))
           .forEach(
+              // A variable such as List<OrderClient> refers to the type of its elements.
               ref -> program.resolve(ref.element().orElse(ref)).ifPresent(referencedTypes::add));
     }
     referencedTypes.addAll(callsByClient.keySet());
@@ -105,14 +110,15 @@ final class FeignClients {
 
   /** The timeout of an interface in the modules that run it. */
   Optional<Timeout> timeout(JavaType client) {
-    List<String> callers = direct(client).map(FeignClients::folder).distinct().toList();
+    List<String> callerFolders = direct(client).map(FeignClients::folder).distinct().toList();
     List<Timeout> timeouts =
-        (callers.isEmpty() ? types.startedFrom(client.folder()) : callers)
+        (callerFolders.isEmpty() ? types.startedFrom(client.folder()) : callerFolders)
             .stream().flatMap(folder -> timeout(folder, client).stream()).toList();
-    // A module that includes a library need not run its calls, so one module that sets the timeout
-    // is enough.
+    // Of the modules that call the client, one without a timeout is reported. If no call is known,
+    // the modules that merely include the client need not run it, so one that sets the timeout is
+    // enough.
     return timeouts.stream()
-        .filter(timeout -> timeout.isSet() == callers.isEmpty())
+        .filter(timeout -> timeout.isSet() == callerFolders.isEmpty())
         .findFirst()
         .or(() -> timeouts.stream().findFirst());
   }
@@ -132,6 +138,7 @@ final class FeignClients {
       return configuredTimeout.map(Timeout::set);
     }
     if (hasOptions(folder, client) || folders.stream().anyMatch(this::isInHystrix)) {
+      // SET is a timeout that exists, but whose duration is not known.
       return Optional.of(Timeout.SET);
     }
     // A configuration server may deliver a timeout that some other file sets.
@@ -186,6 +193,8 @@ final class FeignClients {
 
   /** Whether Hystrix ends each call of a module, by default after 1 s. */
   private boolean isInHystrix(String folder) {
+    // HOXTON stands for the releases from Dalston to Hoxton, the last ones with Hystrix. It is
+    // assumed if the release is unknown.
     SpringCloudRelease release =
         Modules.of(repository)
             .in(folder)
