@@ -23,8 +23,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds a Kubernetes cluster that has one node, or all its nodes in one zone. */
+/**
+ * Finds a Kubernetes cluster that has one node, or all its nodes in one zone.
+ *
+ * <p>The names in quotes are fields of the catalog's descriptions of cloud resources. "pools" lists
+ * the node pools of a resource, each with its "zones", its number of nodes ("members") and the
+ * cluster that it belongs to ("of"). The "cluster" block has the "noun" and the "fix" for the
+ * finding.
+ */
 final class ZonalClusters {
+
+  /** The block that marks a resource as a Kubernetes cluster in the catalog. */
   private static final String CLUSTER = "cluster";
 
   /**
@@ -35,6 +44,12 @@ final class ZonalClusters {
 
   private ZonalClusters() {}
 
+  /**
+   * Reports each such cluster as shared infrastructure that is a single point of failure.
+   *
+   * @param wiring the resources of the stack with their descriptions from the catalog
+   * @param stack the cloud resources that are deployed together, as by one Terraform root module
+   */
   static void state(CloudWiring wiring, Stack stack, ParsedRepository repository) {
     Map<ManagedResource, List<Value>> poolsByCluster = new LinkedHashMap<>();
     Set<ManagedResource> clustersWithUnknownPools = new HashSet<>();
@@ -61,14 +76,16 @@ final class ZonalClusters {
         (resource, clusterPools) ->
             wiring
                 .block(resource, CLUSTER)
+                // A cluster is reported only if the catalog has advice on how to spread it over
+                // zones.
                 .filter(cluster -> !cluster.value("fix").isNull())
                 .flatMap(cluster -> part(wiring, cluster, clusterPools))
                 .ifPresent(
-                    part -> {
-                      wiring.state(part, resource.resource.at());
+                    clusterPart -> {
+                      wiring.state(clusterPart, resource.resource.at());
                       // With several clusters, it is unknown on which one a workload runs.
                       if (isOnlyCluster(stack, repository)) {
-                        stateWorkloads(part.name(), wiring.out, repository);
+                        stateWorkloads(clusterPart.name(), wiring.out, repository);
                       }
                     }));
   }
@@ -78,6 +95,8 @@ final class ZonalClusters {
     return Stream.concat(
             stack.resources().stream().map(it -> it.type() + " " + it.address()),
             repository.of(KubernetesObjects.class).stream()
+                // These are the charts that are installed but whose templates are not in the
+                // repository.
                 .flatMap(it -> it.absent().stream())
                 .map(ExternalChart::name))
         .anyMatch(it -> OTHER_NODES.matcher(it).find());
@@ -92,6 +111,7 @@ final class ZonalClusters {
         zones.isOne() || !cluster.value("counts_per_zone").flag().orElse(false);
     Optional<Integer> nodes =
         PartZones.sum(field(pools, "members")).filter(unused -> isCountComplete);
+    // Only a cluster that is known to have a single zone or a single node is reported.
     if (!zones.isOne() && !nodes.equals(Optional.of(1))) {
       return Optional.empty();
     }
@@ -100,7 +120,7 @@ final class ZonalClusters {
             wiring.newName(wiring.label(cluster.managed(), CLUSTER)),
             cluster.value("noun").partialText(),
             zones.facts(nodes, Orchestrator.MACHINES, cluster.managed().resource.at()),
-            "",
+            /* purpose= */ "",
             cluster.value("fix").partialText()));
   }
 
@@ -121,12 +141,16 @@ final class ZonalClusters {
                         || it.source().environment().equals(environment))
             .flatMap(it -> it.resources().stream())
             .flatMap(it -> ManagedServiceCatalog.shipped().wiring(it.type()).stream())
+            // Only the description of a Kubernetes cluster has this block.
             .filter(it -> !it.blocks(CLUSTER).isEmpty())
             .count()
         == 1;
   }
 
-  /** A need has an effect only where the workload and the cluster are in one deployment. */
+  /**
+   * Reports that each workload of the stack's environment fails without the cluster. Workloads of
+   * other environments are deployed elsewhere.
+   */
   private static void stateWorkloads(
       String cluster, EvidenceSink.Scoped stackSink, ParsedRepository repository) {
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
@@ -135,6 +159,7 @@ final class ZonalClusters {
         objects.objects().stream()
             .filter(KubernetesObject::mayRun)
             .forEach(it -> out.inferred(runsOn(it.name(), cluster), it.at()));
+        // A chart whose templates are not in the repository runs on the cluster too.
         objects
             .absent()
             .forEach(it -> out.inferred(runsOn(ChartResourceNames.name(it), cluster), it.at()));

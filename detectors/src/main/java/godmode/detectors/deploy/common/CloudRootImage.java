@@ -14,7 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the cloud services that run the root Dockerfile, when no name ties them to its module. */
+/**
+ * Finds the cloud services (units), such as those of ECS or Cloud Run, that run the Dockerfile at
+ * the root of the repository, when no name ties them to its module. The folder of that root module
+ * is the empty string.
+ */
 public final class CloudRootImage {
 
   /** The places where units name the image that the root Dockerfile builds. */
@@ -48,6 +52,7 @@ public final class CloudRootImage {
     List<DeployedUnit> candidates =
         ManagedUnits.groups(repository, catalog)
             .flatMap(group -> group.servers().stream())
+            // The image of a known product, such as Redis, is not the repository's own code.
             .filter(unit -> !unit.product().isKnown())
             .filter(
                 unit ->

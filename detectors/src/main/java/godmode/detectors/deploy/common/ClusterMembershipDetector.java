@@ -18,7 +18,8 @@ import java.util.List;
 
 /**
  * Detects which instances form a cluster: those of an operator, and those that are configured to
- * find each other. Plain replicas are independent servers.
+ * find each other. Plain replicas are independent servers. A unit is a Compose service, a
+ * Kubernetes workload or the like, with all its instances.
  */
 @AutoService(Detector.class)
 public final class ClusterMembershipDetector extends UnitDetector {
@@ -30,11 +31,13 @@ public final class ClusterMembershipDetector extends UnitDetector {
   @Override
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit unit : group.operated()) {
+      // An operator joins the members of a store, whereas stateless instances need no cluster.
       if (unit.product().type().filter(ComponentType::keepsState).isPresent()) {
         infer(group, unit, ObservedValue.byDefault(Attributes.JOINED, true, unit.at()), sink);
       }
     }
     for (DeployedUnit unit : group.units()) {
+      // A job ends, so it is no member, although its command may create a cluster of other units.
       if (unit.holdsState() && !unit.isJob()) {
         discovery(group, unit, sink);
       }
@@ -43,15 +46,21 @@ public final class ClusterMembershipDetector extends UnitDetector {
     Sentinels.in(group).forEach(watch -> sentinels(group, watch, sink));
   }
 
+  /**
+   * Reports whether the instances of a unit find each other, and which other units it replicates
+   * from.
+   */
   private void discovery(UnitGroup group, DeployedUnit unit, EvidenceSink sink) {
     Network.Discovery discovery = group.network().discovery(unit);
     discovery.joined().ifPresent(joined -> report(group, unit, joined, sink));
     for (RawSetting setting : unit.settings()) {
       // Bitnami's image marks an arbiter with this variable.
       if (setting.key().equals("MONGODB_REPLICA_SET_MODE") && setting.value().equals("arbiter")) {
+        // The value is the number of arbiters that this unit adds.
         infer(group, unit, ObservedValue.byDefault(Attributes.ARBITERS, 1, setting.at()), sink);
       }
     }
+    // Only a product that keeps data can be a replica. Any setting or script may name its source.
     for (Technology technology : unit.technology().filter(Technology::stateful).stream().toList()) {
       Membership.Search search = new Membership.Search(unit, technology.id(), group);
       discovery.texts().stream()

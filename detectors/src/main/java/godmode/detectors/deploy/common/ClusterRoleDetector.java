@@ -19,12 +19,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reports units that play different roles in one cluster, and the shards and options with which
- * scripts create clusters.
+ * Reports units (Compose services, Kubernetes workloads and the like) that play different roles in
+ * one cluster, and the shards and options with which scripts create clusters.
  */
 @AutoService(Detector.class)
 public final class ClusterRoleDetector extends UnitDetector {
-  /** Where the servers of one cluster are looked for. */
+
+  /**
+   * Where the servers of one cluster are looked for.
+   *
+   * @param out receives the evidence for one set of files in one environment, and so identifies a
+   *     deployment
+   * @param namespace the Kubernetes namespace; empty on other platforms
+   */
   private record Scope(EvidenceSink.Scoped out, String namespace) {}
 
   @Override
@@ -63,7 +70,8 @@ public final class ClusterRoleDetector extends UnitDetector {
     for (DeployedUnit member :
         facts.peers().stream().flatMap(host -> group.named(host).stream()).toList()) {
       facts.values().stream()
-          // Only the options that no rule covers are reported here.
+          // The prefix marks an option that can change a fact about the members in a way that the
+          // analysis does not model. Reporting it makes that fact unknown.
           .filter(fact -> fact.attribute().name().startsWith("unmodelled-"))
           .forEach(fact -> report(group, member, fact, sink));
     }
@@ -79,6 +87,8 @@ public final class ClusterRoleDetector extends UnitDetector {
             shards.hosts().stream().flatMap(host -> group.named(host).stream()).toList();
         // A server whose hosts are written in a way that is not understood lists itself.
         for (DeployedUnit member : members.isEmpty() ? List.of(creator) : members) {
+          // The creator may be a job or a tool container, which holds no shard. Several scripts may
+          // list the same member.
           if (member.product().isRedis() && !member.isJob() && reportedMembers.add(member.name())) {
             shards.facts().forEach(fact -> report(group, member, fact, sink));
           }

@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reports units as components, with their products, versions and other names. */
+/**
+ * Reports units (Compose services, Kubernetes workloads and the like) as components, with their
+ * products, versions and other names.
+ */
 @AutoService(Detector.class)
 public final class ComponentDetector implements Detector {
   @Override
@@ -58,6 +61,7 @@ public final class ComponentDetector implements Detector {
     ContainerProduct product =
         unit.isJob() && !unit.product().isJob() ? ContainerProduct.job(unit.at()) : unit.product();
     ComponentSeen claim = seen(unit, product);
+    // A unit that is deployed only under an unknown condition may not exist.
     if (!unit.isCertain()) {
       out.inferred(claim, unit.at());
     } else if (product.directness() == InferenceLevel.INFERRED) {
@@ -92,8 +96,11 @@ public final class ComponentDetector implements Detector {
       DeployedUnit unit, Function<String, Optional<String>> moduleOf, EvidenceSink.Scoped out) {
     DeployedUnit.Image image = unit.image();
     if (unit.isJob()) {
+      // A job only borrows the image, so it shows neither a server's version nor a module's
+      // deployment.
       return;
     }
+    // The tag is the product's version only if the files name the product, not if it was guessed.
     if (unit.technology().isPresent() && unit.product().directness() == InferenceLevel.STATED) {
       VersionFromImageTag.of(image.reference())
           // The tag of an image that is built here is no version of the product.
@@ -107,8 +114,10 @@ public final class ComponentDetector implements Detector {
         .distinct()
         // A dollar sign marks an unresolved variable.
         .filter(alias -> !alias.isEmpty() && !alias.equals(unit.name()) && !alias.contains("$"))
+        // The image name of a product, such as "redis", does not distinguish its containers.
         .filter(alias -> unit.technology().isEmpty())
         .forEach(alias -> out.stated(new CalledAlso(unit.name(), alias), image.at()));
+    // An image that is built here is tied to its module by the build context instead of its name.
     if (!image.isBuilt()) {
       moduleOf.apply(name).ifPresent(id -> out.stated(new SameAs(unit.name(), id), image.at()));
     }

@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reports the addresses in the variables, options and mounted files of units as connections. */
+/**
+ * Reports the addresses in the variables, options and mounted files of units (Compose services,
+ * Kubernetes workloads and the like) as connections.
+ */
 @AutoService(Detector.class)
 public final class ConnectionDetector extends UnitDetector {
 
@@ -53,6 +56,8 @@ public final class ConnectionDetector extends UnitDetector {
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit client : group.units()) {
       List<AddressedHost> addressedHosts = group.network().addressedBy(client);
+      // Several settings may describe the same connection. Each entry holds what tells connections
+      // apart.
       Set<List<?>> reported = new HashSet<>();
       for (AddressedHost host : addressedHosts) {
         Optional<DeployedUnit> server = group.named(host.name());
@@ -60,9 +65,12 @@ public final class ConnectionDetector extends UnitDetector {
         boolean isPeer =
             client.technology().filter(Technology::stateful).isPresent()
                 && client.technology().equals(host.technology());
+        // Neither traffic within a cluster nor an address of a job, which ends, is a dependency.
         if (isPeer || server.filter(DeployedUnit::isJob).isPresent()) {
           continue;
         }
+        // A client may have an address only because it shares a block of settings with other
+        // programs. Its connection is then reported as merely possible.
         boolean isUnproven = group.network().isUnproven(client, host, addressedHosts);
         Optional<String> namespace = group.network().namespace(host);
         if (reported.add(List.of(host.name(), namespace, kind(client, host), isUnproven))) {
@@ -77,6 +85,8 @@ public final class ConnectionDetector extends UnitDetector {
             server.ifPresent(
                 serverUnit ->
                     host.technology().ifPresent(spoken -> unknownServer(serverUnit, spoken, out)));
+            // The product at this address is known only from the setting, not from the server's
+            // image.
             if (host.isInferred()) {
               out.inferred(connection, host.setting().at());
             } else {
@@ -103,6 +113,7 @@ public final class ConnectionDetector extends UnitDetector {
     ConnectionKind kind = kind(client, host);
     RawSetting setting = host.setting();
     List<ObservedValue<?>> properties = new ArrayList<>();
+    // Only a connection that reads or writes data in a database server selects a database by name.
     if (kind == ConnectionKind.DATA
         && host.type().filter(ComponentType.DATABASE::equals).isPresent()) {
       database(client, host).ifPresent(properties::add);
@@ -153,6 +164,8 @@ public final class ConnectionDetector extends UnitDetector {
    */
   private static void unknownServer(
       DeployedUnit server, Technology addressedProduct, EvidenceSink.Scoped out) {
+    // A known product needs no guess, an image that is built here is the repository's own code, and
+    // a proxy only speaks for a store.
     if (server.product().isKnown()
         || server.image().isBuilt()
         || !addressedProduct.type().keepsState()

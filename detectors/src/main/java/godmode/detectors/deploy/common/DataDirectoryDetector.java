@@ -12,7 +12,10 @@ import godmode.detectors.server.workload.DataDirectoryMountCheck;
 import godmode.detectors.server.workload.DataDirectoryMountCheck.Folder;
 import java.util.List;
 
-/** Checks whether the volumes of stores are mounted where their images write data. */
+/**
+ * Checks whether the volumes of stores are mounted where their images write data. A unit is a
+ * Compose service, a Kubernetes workload or the like.
+ */
 @AutoService(Detector.class)
 public final class DataDirectoryDetector extends UnitDetector {
   @Override
@@ -38,6 +41,8 @@ public final class DataDirectoryDetector extends UnitDetector {
             .map(mount -> new Folder(mount.path(), mount.source(), mount.at()))
             .toList();
     return ImageDirectories.of(store)
+        // A mounted configuration file or an imported variable may name another directory than the
+        // image's.
         .filter(directory -> !ImageDirectories.mayBeMoved(store, mounts))
         .map(
             directory ->

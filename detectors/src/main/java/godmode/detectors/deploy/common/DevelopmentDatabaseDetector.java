@@ -55,6 +55,7 @@ public final class DevelopmentDatabaseDetector extends UnitDetector {
     List<String> words = unit.command().tokens();
     return unit.image().repository().equals("keycloak/keycloak")
         && words.contains("start-dev")
+        // A Keycloak that imports a realm at each start gets its data back.
         && !words.contains("--import-realm")
         && unit.mounts().isEmpty()
         // Variables that are imported from elsewhere may select a database.

@@ -15,7 +15,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Reports each unit's grace period: how long its platform waits for it to stop before it kills it.
+ * Reports the grace period of each unit (Compose service, Kubernetes workload or the like): how
+ * long its platform waits for it to stop before it kills it.
  */
 @AutoService(Detector.class)
 public final class GracePeriodDetector extends UnitDetector {
@@ -48,6 +49,8 @@ public final class GracePeriodDetector extends UnitDetector {
     SourceLocation at = gracePeriod.map(ObservedValue::at).orElse(unit.at());
     String name =
         unit.runsOn(Orchestrator.KUBERNETES) ? "terminationGracePeriodSeconds" : "the stop timeout";
+    // The empty string stands for the value as it is written in the file, which is not recorded
+    // here.
     Limit.Setting setting =
         isCompose
             ? new Limit.Setting("stop_grace_period", "", Limit.Unit.SECONDS_WITH_SUFFIX, at)
@@ -64,6 +67,7 @@ public final class GracePeriodDetector extends UnitDetector {
   }
 
   private static Limit.Value value(ObservedValue<?> gracePeriod) {
+    // The fact holds something other than a duration if the written value could not be read.
     if (!(gracePeriod.value() instanceof Duration time)) {
       return Limit.Value.UNKNOWN;
     }

@@ -46,10 +46,13 @@ public final class HaproxyWriteRoutingDetector extends UnitDetector {
         section.servers().stream().flatMap(host -> group.named(host).stream()).toList();
     // Nothing is concluded if one of the servers is unknown.
     if (servers.size() == section.servers().size() && haveOnePrimary(servers)) {
+      // A role check asks each server whether it is the primary, instead of only whether it is up.
       boolean checksRole = section.asksForRole();
       WriteRouting routing = checksRole ? WriteRouting.ROLE : WriteRouting.LIVENESS;
       SourceLocation at = section.at();
       report(group, proxy, ObservedValue.stated(Attributes.WRITES_ROUTED_BY, routing, at), sink);
+      // The servers form one store, so the fact that its clients follow the primary is reported for
+      // the first.
       report(
           group,
           servers.get(0),

@@ -12,7 +12,10 @@ import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.InstanceCount;
 import godmode.detectors.deploy.unit.UnitGroup;
 
-/** Reports how many instances a unit has, or why that is unknown. */
+/**
+ * Reports how many instances a unit (a Compose service, Kubernetes workload or the like) has, or
+ * why that is unknown.
+ */
 @AutoService(Detector.class)
 public final class InstanceCountDetector extends UnitDetector {
   @Override
@@ -24,6 +27,7 @@ public final class InstanceCountDetector extends UnitDetector {
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit unit : group.running()) {
       InstanceCount count = unit.orchestration().count();
+      // An obstacle is a reason why the files do not show the number of members.
       if (count.obstacle().isPresent()) {
         InstanceCount.Obstacle obstacle = count.obstacle().get();
         Claim unread =
@@ -32,11 +36,16 @@ public final class InstanceCountDetector extends UnitDetector {
       } else {
         count.values().forEach(value -> members(group, unit, value, sink));
       }
+      // The details are related facts, such as an autoscaler or the number of voters.
       count.details().forEach(fact -> report(group, unit, fact, sink));
     }
   }
 
-  /** Docker enforces its default of one; Kubernetes keeps whatever a workload was scaled to. */
+  /**
+   * Reports the number of instances. If the files give none, the default of one is certain with
+   * Compose, which enforces it. Elsewhere it is only inferred, because Kubernetes keeps whatever a
+   * workload was scaled to.
+   */
   private void members(
       UnitGroup group, DeployedUnit unit, ObservedValue<Integer> count, EvidenceSink sink) {
     if (count.directness() == InferenceLevel.STATED) {

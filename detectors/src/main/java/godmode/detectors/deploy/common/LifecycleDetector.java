@@ -40,10 +40,13 @@ public final class LifecycleDetector extends UnitDetector {
   @Override
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit unit : group.running()) {
-      // The rules that read these facts are stable, and their advice names fields of Kubernetes.
+      // The advice of the rules that read these facts names fields of Kubernetes, so it would be
+      // wrong for other platforms.
       if (unit.runsOn(Orchestrator.KUBERNETES)) {
         facts(unit).forEach(fact -> state(group, unit, fact, sink));
       }
+      // How many instances an update stops at once is reported on every platform for a stateless
+      // unit. For one with data, it is among the facts above.
       if (!unit.holdsState()) {
         unit.orchestration()
             .update()
@@ -62,10 +65,13 @@ public final class LifecycleDetector extends UnitDetector {
         .map(path -> ObservedValue.stated(Attributes.LIVENESS_PATH, path.written(), path.place()))
         .ifPresent(facts::add);
     probes.holdsBackTraffic().ifPresent(facts::add);
+    // Only a known store is expected to be unresponsive for long, while it recovers its data.
     if (unit.product().isStateful()) {
       livenessDeadline(probes).ifPresent(facts::add);
       probes.liveness().flatMap(LifecycleDetector::commandWithShortTimeout).ifPresent(facts::add);
     }
+    // This also covers an application with a data volume, which an update can interrupt like a
+    // store.
     if (unit.holdsState()) {
       unit.orchestration().update().stoppedAtOnce().ifPresent(facts::add);
       unit.orchestration().update().shutdownGrace().ifPresent(facts::add);

@@ -38,15 +38,19 @@ public final class PlacementDetector extends UnitDetector {
     Placement placement = unit.orchestration().placement();
     List<ObservedValue<?>> facts = new ArrayList<>();
     facts.addAll(placement.constraints().get());
+    // This applies to container services of a cloud, such as ECS and Cloud Run.
     if (unit.holdsState() && unit.runsOn(Orchestrator.CONTAINER_SERVICE)) {
-      // The subnets do not show where a volume is, which decides what a zone takes from a store.
+      // The zones of their subnets do not show where the volume is, and that decides whether the
+      // store survives the loss of a zone.
       facts.removeIf(fact -> fact.attribute().equals(Attributes.ZONES));
     }
     placement
+        // This is the disruption budget, which limits how many instances a drain may evict.
         .budget()
         // A budget that is only a default is not reported for a stateless unit.
         .filter(budget -> unit.holdsState() || budget.directness() == InferenceLevel.STATED)
         .ifPresent(facts::add);
+    // A store that can restart on another node would leave its data in the folder of the old one.
     if (placement.mayMove() && unit.product().isStateful()) {
       strandedFolder(unit).ifPresent(facts::add);
     }
@@ -63,6 +67,7 @@ public final class PlacementDetector extends UnitDetector {
             .filter(mount -> mount.kind() == Mount.Kind.VOLUME && mount.isDurable())
             .filter(mount -> Mount.mayHoldData(mount.path()))
             .toList();
+    // Storage.NODE is a disk of the machine, such as a hostPath. Any other storage follows the pod.
     boolean mayBeElsewhere =
         volumes.stream()
             .flatMap(it -> it.storage().stream())

@@ -9,7 +9,10 @@ import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.Orchestration;
 import godmode.detectors.deploy.unit.UnitGroup;
 
-/** Reports what runs a unit, and what else that platform or operator determines. */
+/**
+ * Reports the platform that runs each unit (a Compose service, Kubernetes workload or the like),
+ * and the other facts that this platform or an operator determines.
+ */
 @AutoService(Detector.class)
 public final class PlatformDetector extends UnitDetector {
   @Override

@@ -12,7 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds readiness probes whose command asks another unit. */
+/**
+ * Finds readiness probes whose command calls another workload (unit), so that they fail when it is
+ * down.
+ */
 @AutoService(Detector.class)
 public final class ProbeCommandDetector implements Detector {
 

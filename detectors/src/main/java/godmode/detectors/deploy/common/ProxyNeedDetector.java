@@ -32,8 +32,10 @@ public final class ProxyNeedDetector extends UnitDetector {
       }
       if (proxy.product().type().equals(Optional.of(ComponentType.LOAD_BALANCER))) {
         List<AddressedHost> targets = group.network().addressedBy(proxy);
-        // A proxy only reports to monitoring, and only looks its targets up in a coordinator or a
-        // registry.
+        // A proxy depends on its only target, unless that is a monitoring system, to which it only
+        // reports, or a coordinator or registry, in which it only looks up its real targets.
+        // observes() is true for logging, metrics, tracing and dashboards.
+        // (The type of an unknown target is empty, so it counts as a real one.)
         if (targets.stream().map(AddressedHost::name).distinct().count() == 1
             && targets
                 .get(0)
@@ -50,6 +52,11 @@ public final class ProxyNeedDetector extends UnitDetector {
     }
   }
 
+  /**
+   * Reports that the proxy fails when the target is down.
+   *
+   * @param verb the words between the two names in the explanation
+   */
   private void report(
       UnitGroup group, DeployedUnit proxy, AddressedHost target, String verb, EvidenceSink sink) {
     Wiring need =

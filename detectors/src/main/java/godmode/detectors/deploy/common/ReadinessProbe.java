@@ -18,7 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A check that takes the instances of a stateless unit out of their Service while it fails. */
+/**
+ * A check that takes the instances of a stateless Kubernetes workload out of their Service while it
+ * fails.
+ *
+ * @param group the workloads that are deployed together with it
+ * @param unit the workload that is checked
+ * @param check the probe's request or command, and its timing
+ */
 public record ReadinessProbe(UnitGroup group, DeployedUnit unit, Probes.Probe check) {
 
   /**
@@ -30,6 +37,8 @@ public record ReadinessProbe(UnitGroup group, DeployedUnit unit, Probes.Probe ch
     for (UnitGroup group : UnitGroups.of(repository, catalog)) {
       for (DeployedUnit unit : group.servers()) {
         Probes probes = unit.orchestration().probes();
+        // holdsBackTraffic() is empty if no Service sends the workload requests, and then a failing
+        // probe has no effect on callers.
         if (unit.runsOn(Orchestrator.KUBERNETES)
             && probes.holdsBackTraffic().isPresent()
             && !unit.product().isStateful()) {
@@ -71,9 +80,11 @@ public record ReadinessProbe(UnitGroup group, DeployedUnit unit, Probes.Probe ch
   }
 
   /**
-   * Reports that it fails without a target.
+   * Reports that the probe fails while a target is down.
    *
-   * @param target as a {@link Wiring.Need} names it
+   * @param target the name of the component that it needs
+   * @param because the explanation, as a clause for the report
+   * @param detector the id of the detector to which the evidence is attributed
    */
   public void report(String target, String because, String detector, EvidenceSink sink) {
     Claim need = new Claim.WiringSeen(Wiring.Need.byProbe(unit.name(), target, because));

@@ -33,6 +33,7 @@ public final class RubySchedulerDetector implements Detector {
     for (SourceFile file : ModuleCode.filesOf(module, repository)) {
       String text = file.name().endsWith(".rb") ? file.text().orElse("") : "";
       int schedulerOffset = text.indexOf("Rufus::Scheduler.new");
+      // The file must both create a scheduler and require the library.
       if (schedulerOffset >= 0 && text.contains(LIBRARY)) {
         SourceLocation at = ModuleCode.place(file, text, schedulerOffset);
         // A lock in the module may already keep the jobs on one instance.

@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Detects units that run their own scheduler, advertise an address to clients, or limit connections
- * or memory.
+ * Detects units (Compose services, Kubernetes workloads and the like) that run their own scheduler,
+ * advertise an address to clients, or limit connections or memory.
  */
 @AutoService(Detector.class)
 public final class SchedulerAndListenerDetector extends UnitDetector {
@@ -58,6 +58,8 @@ public final class SchedulerAndListenerDetector extends UnitDetector {
     facts.addAll(memory(unit));
     for (Technology technology : unit.technology().stream().toList()) {
       DeployedUnit.ClientPorts ports = unit.clientPorts();
+      // If clients are seen to use these ports, a loopback address on any of them breaks a client.
+      // If the ports are only declared, one reachable listener is enough.
       (ports.areUsed()
               ? LoopbackAdvertisedAddresses.unreachable(technology.id(), settings, ports.numbers())
               : LoopbackAdvertisedAddresses.unreachableOnAllPorts(

@@ -37,7 +37,8 @@ public final class SentinelsDetector extends UnitDetector {
   private void count(UnitGroup group, Sentinels.Watch watch, EvidenceSink sink) {
     DeployedUnit server = watch.server();
     List<DeployedUnit> sentinels = watch.sentinels();
-    // The number is easiest to change where Sentinels run apart from the server.
+    // The evidence points to a workload of only Sentinels if there is one, because their number is
+    // easiest to change there.
     DeployedUnit cited =
         sentinels.stream()
             .filter(sentinel -> !sentinel.name().equals(server.name()))

@@ -7,7 +7,10 @@ import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.UnitGroup;
 import godmode.detectors.server.settings.ServerSettingsReader;
 
-/** Reports server settings: replication factors, quorums and membership lists. */
+/**
+ * Reports the settings of each container or workload (unit) that runs a known product: replication
+ * factors, quorums and membership lists.
+ */
 @AutoService(Detector.class)
 public final class ServerSettingsDetector extends UnitDetector {
   @Override

@@ -36,6 +36,8 @@ public final class ShardRoutersDetector extends UnitDetector {
         group.units().stream()
             .filter(it -> it.product().runs("mongos") && !configSet(it).isEmpty())
             .toList();
+    // Routers with different config servers belong to different clusters, among which the shards
+    // cannot be assigned.
     if (routers.stream().map(ShardRoutersDetector::configSet).distinct().count() == 1) {
       routers.forEach(router -> connect(router, group, sink));
     }
@@ -48,12 +50,12 @@ public final class ShardRoutersDetector extends UnitDetector {
   }
 
   private void connect(DeployedUnit router, UnitGroup group, EvidenceSink sink) {
-    for (DeployedUnit part : group.servers()) {
-      if (part.product().runs("mongodb")
-          && part.command().words().stream().anyMatch(CLUSTER_ROLE_OPTION.asPredicate())) {
+    for (DeployedUnit server : group.servers()) {
+      if (server.product().runs("mongodb")
+          && server.command().words().stream().anyMatch(CLUSTER_ROLE_OPTION.asPredicate())) {
         ConnectionSeen connection =
             new ConnectionSeen(
-                router.name(), part.name(), ConnectionKind.DATA, "mongodb", List.of());
+                router.name(), server.name(), ConnectionKind.DATA, "mongodb", List.of());
         group.sinks(id(), sink, router).forEach(out -> out.inferred(connection, router.at()));
       }
     }

@@ -32,6 +32,7 @@ public final class SidekiqDetector implements Detector {
     List<Module> sidekiqModules =
         modules.all().stream().filter(it -> SidekiqWorker.gem(it).isPresent()).toList();
     for (Module module : sidekiqModules) {
+      // A library is no component, so nothing can be reported about it.
       if (modules.isStartable(module.folder())) {
         Evidence.Source source =
             new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT);
@@ -40,7 +41,6 @@ public final class SidekiqDetector implements Detector {
     }
     // A published image does not name its source, so a worker is matched only if one module uses
     // Sidekiq.
-    // A published image does not name its source, so there must be no choice.
     if (sidekiqModules.size() == 1) {
       for (UnitGroup group : UnitGroups.of(repository, catalog)) {
         for (DeployedUnit unit : group.servers()) {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports where a unit keeps its data. Nothing is reported for a unit that shows no data, or whose
- * volumes cannot be read.
+ * Reports where a unit (a Compose service, Kubernetes workload or the like) keeps its data. Nothing
+ * is reported for a unit that shows no data, or whose volumes cannot be read.
  */
 @AutoService(Detector.class)
 public final class StorageDetector extends UnitDetector {
@@ -57,6 +57,7 @@ public final class StorageDetector extends UnitDetector {
   }
 
   private static Optional<ObservedValue<?>> onDisk(DeployedUnit store) {
+    // A store that keeps its data in S3 or the like does not depend on its volumes.
     if (StorageKindResolver.isInObjectStore(store.settings())) {
       return Optional.empty();
     }
@@ -83,13 +84,15 @@ public final class StorageDetector extends UnitDetector {
     if (first(Mount.Kind.UNREADABLE, candidates).isPresent()) {
       return Optional.empty();
     }
-    // Such a unit never starts, unless something adds the volume when it is deployed.
+    // A unit that mounts an undefined volume never starts, unless something adds the volume when it
+    // is deployed. That its data stays in the container is therefore only inferred.
     Optional<Mount> undefined = first(Mount.Kind.UNDEFINED, candidates);
     if (undefined.isPresent()) {
       return Optional.of(
           ObservedValue.inferred(Attributes.STORAGE, Storage.CONTAINER, undefined.get().at()));
     }
-    // A bind mount with any name may be at the directory, if that is unknown.
+    // If the data directory is unknown, any bind mount may hold it. Without one, the data is in the
+    // container.
     return storage.isPresent() || first(Mount.Kind.BIND, candidates).isPresent()
         ? storage
         : Optional.of(ObservedValue.stated(Attributes.STORAGE, Storage.CONTAINER, store.at()));

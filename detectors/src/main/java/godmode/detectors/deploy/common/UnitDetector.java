@@ -29,7 +29,7 @@ abstract class UnitDetector implements Detector {
         .forEach(out -> out.stated(new AttributeSeen(unit.name(), fact), fact.at()));
   }
 
-  /** Reports a fact with the directness of its value. */
+  /** Reports a fact as stated or inferred, depending on how its value was derived. */
   final void report(UnitGroup group, DeployedUnit unit, ObservedValue<?> fact, EvidenceSink sink) {
     group.sinks(id(), sink, unit).forEach(out -> out.attribute(unit.name(), fact));
   }

@@ -26,13 +26,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** States which server each store runs, and where in its volume that server looks for data. */
+/**
+ * States which server each store runs, and where in its volume that server looks for data. Two
+ * revisions are compared by these facts, to find changes that would lose the data. A unit is a
+ * Compose service, a Kubernetes workload or the like.
+ */
 @AutoService(Detector.class)
 public final class UnitServerDetector extends UnitDetector {
-  /** The fact of an image that names the folder with its data below its documented mount point. */
+
+  /**
+   * The key of the catalog entry that names the folder with an image's data below its documented
+   * mount point.
+   */
   private static final String DATA_FOLDER = "data-folder";
 
-  /** The fact of an image whose settings move only a part of its data. */
+  /**
+   * The key of the catalog entry that marks an image whose settings move only a part of its data.
+   */
   private static final String DATA_SETTINGS = "data-settings";
 
   /**
@@ -51,7 +61,9 @@ public final class UnitServerDetector extends UnitDetector {
   void detect(UnitGroup group, EvidenceSink sink) {
     Map<String, List<DeployedUnit>> unitsByVolume =
         group.units().stream()
-            // Each pod names its own volumes, so the equal name in another server shares nothing.
+            // A Kubernetes pod names its own volumes, so an equal name in another server shares
+            // nothing.
+            // A job is kept, because it may migrate the data of a server.
             .filter(unit -> unit.isJob() || !unit.runsOn(Orchestrator.KUBERNETES))
             .flatMap(unit -> volumes(unit).map(volume -> Map.entry(volume, unit)))
             .collect(
@@ -77,6 +89,7 @@ public final class UnitServerDetector extends UnitDetector {
     ServerFacts facts = new ServerFacts(product);
     DeployedUnit.Image image = unit.image();
     SourceLocation at = image.base().map(ConfigNode::place).orElse(image.at());
+    // For an image that is built here, the base image shows the product's version.
     facts.image(
         image.isBuilt() ? image.base().map(ConfigNode::written).orElse("") : image.reference(), at);
     unit.hostname()
@@ -92,6 +105,7 @@ public final class UnitServerDetector extends UnitDetector {
             .flatMap(DeployedUnit::withSidecars)
             .flatMap(UnitServerDetector::whatItRuns),
         at);
+    // Variables from a file or an object that the repository may not show can change any setting.
     if (unit.variables().hasImports()) {
       facts.put(Server.IMPORTS, FieldValue.of("true"), at);
     }
@@ -121,8 +135,11 @@ public final class UnitServerDetector extends UnitDetector {
             .filter(it -> DIRECTORY_SETTING.matcher(it.key()).matches())
             .map(RawSetting::value)
             .toList();
-    // The folder stays unknown unless the steps below can determine it.
+    // FOLDER is the data directory relative to its volume, and UNSET if it is on no volume. It
+    // stays
+    // unknown unless the steps below can determine it.
     facts.put(Server.FOLDER, FieldValue.unknown(configuredPaths.toString()), unit.image().at());
+    // The data directory of an image that is built here is unknown.
     String image = unit.image().isBuilt() ? "" : unit.image().reference();
     Optional<DataDirectory> dataDirectory =
         DataDirectory.of(image, variables(unit), unit.command().tokens());
@@ -130,6 +147,7 @@ public final class UnitServerDetector extends UnitDetector {
       return;
     }
     DataDirectory directory = dataDirectory.get();
+    // The directory is the default if it equals the one without any variables and arguments.
     boolean isDefault = dataDirectory.equals(DataDirectory.of(image, Map.of(), List.of()));
     String path = path(directory, isDefault, facts);
     boolean isSetElsewhere = configuredPaths.stream().anyMatch(it -> !(path + "/").startsWith(it));
@@ -178,6 +196,10 @@ public final class UnitServerDetector extends UnitDetector {
         : FieldValue.of(folder);
   }
 
+  /**
+   * Returns the data directory in the container, with the host name filled in. The catalog's
+   * subfolder applies only to the image's default directory.
+   */
   private static String path(DataDirectory directory, boolean isDefault, ServerFacts facts) {
     String subfolder = isDefault ? facts.text(DATA_FOLDER) : "";
     String host = facts.text(Server.HOSTNAME);

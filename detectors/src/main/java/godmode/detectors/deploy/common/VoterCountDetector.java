@@ -21,7 +21,8 @@ import java.util.Set;
 
 /**
  * Counts the voters where not every member votes: Kafka nodes with the controller role, and NATS
- * pods that store clustered streams.
+ * pods that store clustered streams. A unit is a Compose service, a Kubernetes workload or the
+ * like, with all its instances.
  */
 @AutoService(Detector.class)
 public final class VoterCountDetector extends UnitDetector {
@@ -106,7 +107,11 @@ public final class VoterCountDetector extends UnitDetector {
         : new Electorate("nats", unit.namespace(), List.of());
   }
 
-  /** Without a list of voters, single instances may or may not belong to one cluster. */
+  /**
+   * Whether the instances of a unit are all the voters of a cluster, when there is no list of
+   * voters. That needs a written number of instances. A single instance may belong to one cluster
+   * with other units, unless there are none.
+   */
   private static boolean isWholeCluster(DeployedUnit unit, boolean isOnlyVotingUnit) {
     return writtenCount(unit).filter(count -> isOnlyVotingUnit || count.value() > 1).isPresent();
   }
@@ -126,6 +131,7 @@ public final class VoterCountDetector extends UnitDetector {
             .toList();
     int voterCount = counts.stream().mapToInt(Integer::intValue).sum();
     // A partial sum would be wrong if the size of one unit is unknown.
+    // No instances means that the cluster is switched off.
     if (voterCount == 0 || counts.size() < voters.size()) {
       return;
     }

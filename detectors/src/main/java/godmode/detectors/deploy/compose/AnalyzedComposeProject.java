@@ -46,8 +46,12 @@ final class AnalyzedComposeProject {
   private static final Set<String> HOST_ITSELF =
       Set.of("localhost", "127.0.0.1", "0.0.0.0", "host.docker.internal");
 
+  /** The project as its Compose files declare it. */
   private final ComposeProject files;
+
+  /** The containers by the name of their service. */
   private final Map<String, Container> containers = new LinkedHashMap<>();
+
   private final Map<String, ContainerProduct> productsByContainer = new LinkedHashMap<>();
 
   /** The services that answer to each further host name, such as a container name or an alias. */
@@ -56,9 +60,15 @@ final class AnalyzedComposeProject {
   /** A file that this many containers share is not just that of a service and its worker. */
   private static final int MIN_SHARERS_OF_COMMON_FILE = 3;
 
+  /** For each file of settings, such as an env file, the number of containers that are given it. */
   private final Map<String, Integer> containerCountsByFile = new HashMap<>();
+
+  /** Searches the sources of a folder for the name of a variable. */
   private final SettingMentionSearch mentions;
+
   private final ComposeNetwork network;
+
+  /** The containers in the form that is common to all platforms, by the name of their service. */
   private Map<String, DeployedUnit> unitsByName = Map.of();
 
   private AnalyzedComposeProject(
@@ -126,6 +136,7 @@ final class AnalyzedComposeProject {
   private void identifyAll(TechnologyLookup catalog) {
     ContainerProductIdentifier identifier =
         new ContainerProductIdentifier(catalog, containers.values());
+    // A service that another one waits for to complete is a job, not a server.
     Set<String> awaitedToComplete = new TreeSet<>();
     for (Container container : containers.values()) {
       container.service().dependsOn().stream()
@@ -150,6 +161,8 @@ final class AnalyzedComposeProject {
         Optional<Container> server = named(target.name());
         Optional<Technology> technology =
             target.technology().filter(AnalyzedComposeProject::hasDriver);
+        // Only a ready-made image can be a product. One that is built here is the repository's own
+        // code.
         if (server.isPresent()
             && technology.isPresent()
             && server.get().isPulled()
@@ -193,6 +206,7 @@ final class AnalyzedComposeProject {
     }
   }
 
+  /** A container that runs no known product is taken to run the repository's own code. */
   private boolean isOwnCode(Container container) {
     return !identity(container).isKnown();
   }
@@ -210,10 +224,13 @@ final class AnalyzedComposeProject {
       return false;
     }
     boolean isVariable = container.service().environment().containsKey(setting.key());
+    // A setting that is no variable comes from a mounted configuration file.
     if (!isVariable) {
       return sharerCount >= MIN_SHARERS_OF_COMMON_FILE && isAddressed(container, file);
     }
-    // Spring and similar frameworks bind variables that the sources never mention by name.
+    // A product uses only the variables named after it. Own code uses those that its sources
+    // mention, and those that a framework binds without naming them: Spring's, and those with the
+    // service's name as prefix, such as AIRFLOW__CELERY__BROKER_URL.
     return technology(container).isPresent()
         ? !isOfProduct(container, setting.key())
         : !setting.key().startsWith("SPRING_")
@@ -221,7 +238,11 @@ final class AnalyzedComposeProject {
             && isUnmentioned(container, setting);
   }
 
-  /** Ready-made products name their variables after themselves: {@code KAFKA_ZOOKEEPER_CONNECT}. */
+  /**
+   * Whether a variable may be meant for the product of a container. Stores name their variables
+   * after themselves, as in {@code KAFKA_ZOOKEEPER_CONNECT}. Any variable may be meant for another
+   * kind of product.
+   */
   private boolean isOfProduct(Container container, String key) {
     return technology(container)
         .filter(it -> it.type().keepsState())
@@ -264,6 +285,7 @@ final class AnalyzedComposeProject {
 
   /** The containers as deployed units. */
   UnitGroup group() {
+    // Compose has no clusters that an operator manages, hence the empty list.
     return new UnitGroup("compose", List.copyOf(unitsByName.values()), List.of(), network);
   }
 
@@ -353,6 +375,7 @@ final class AnalyzedComposeProject {
     ownersByName.forEach(
         (name, owners) -> {
           boolean isUnambiguous = owners.equals(Set.of(container.name()));
+          // The name of a service always means that service, whatever alias another one has.
           boolean isServiceName = files.service(name).isPresent();
           if (isUnambiguous && !isServiceName) {
             names.add(name);
