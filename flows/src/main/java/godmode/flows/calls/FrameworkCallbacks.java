@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** The methods of one application that a framework runs on behalf of others. */
 final class FrameworkCallbacks {
+
+  /** The names of the interfaces and annotations by which frameworks call application code. */
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
 
   /** Matches a pointcut such as {@code @annotation(com.shop.Audited)}; group 1 is the name. */
@@ -30,8 +32,12 @@ final class FrameworkCallbacks {
    */
   private static final Pattern BEAN_CALL = Pattern.compile("@(\\w+)\\.(\\w+)\\(");
 
+  /** The methods of aspects, by the simple name of the annotation that their pointcut selects. */
   private final Map<String, List<TracedMethod>> adviceByAnnotation = new HashMap<>();
+
   private final List<TracedMethod> aroundAllWork = new ArrayList<>();
+
+  /** The methods through which Spring Security loads a user, such as {@code loadUserByUsername}. */
   private final List<TracedMethod> userLookups = new ArrayList<>();
 
   FrameworkCallbacks(ParsedRepository repository, String folder) {
@@ -42,6 +48,10 @@ final class FrameworkCallbacks {
     }
   }
 
+  /**
+   * Whether a type is an aspect, or implements a framework interface such as a filter or an
+   * interceptor.
+   */
   private static boolean isHook(Program program, JavaType type) {
     return type.has("Aspect")
         || program.supertypeRefs(type).stream().anyMatch(it -> NAMES.matches("hooks", it.simple()));
@@ -51,6 +61,8 @@ final class FrameworkCallbacks {
     Optional<String> annotation = advisedAnnotation(method.method());
     if (annotation.isPresent()) {
       adviceByAnnotation.computeIfAbsent(annotation.get(), unused -> new ArrayList<>()).add(method);
+      // A method that no code calls is called by the framework. Start-up code and dead code do not
+      // serve requests.
     } else if (method.callers().isEmpty() && EntryPointFinder.mayServe(method)) {
       aroundAllWork.add(method);
     }
@@ -104,6 +116,10 @@ final class FrameworkCallbacks {
                                 && candidate.method().name().equals(call.group(2))));
   }
 
+  /**
+   * Whether a type is the bean of that name: by default it is named after its class, or else by an
+   * annotation such as {@code @Component("farms")}.
+   */
   private static boolean isBean(JavaType type, String name) {
     return type.name().equalsIgnoreCase(name)
         || type.annotations().stream().anyMatch(use -> use.text("value").equals(Optional.of(name)));

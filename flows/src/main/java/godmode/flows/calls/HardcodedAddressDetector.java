@@ -76,7 +76,7 @@ public final class HardcodedAddressDetector extends JavaCodeDetector {
   private static Optional<CodeFlowMatch> find(
       ParsedRepository repository, JavaSource source, Set<String> serviceNames) {
     Program program = Program.of(repository);
-    List<StringValue> clientArguments = given(source).toList();
+    List<StringValue> clientArguments = clientArguments(source).toList();
     Map<String, SourceLocation> locationsByAddress = new LinkedHashMap<>();
     for (StringValue text : clientArguments) {
       Matcher url = URL.matcher(text.text());
@@ -94,6 +94,8 @@ public final class HardcodedAddressDetector extends JavaCodeDetector {
           .filter(text -> text.text().startsWith("${"))
           .forEach(text -> locationsByAddress.putIfAbsent(text.text(), text.at()));
     }
+    // Only a bean or a declarative client, such as a Feign interface, is known to be part of the
+    // running service.
     return source.declared().stream()
         .filter(
             type ->
@@ -112,17 +114,18 @@ public final class HardcodedAddressDetector extends JavaCodeDetector {
   }
 
   /** The strings that a file passes to clients. */
-  private static Stream<StringValue> given(JavaSource source) {
-    Stream<StringValue> declared =
+  private static Stream<StringValue> clientArguments(JavaSource source) {
+    Stream<StringValue> annotatedUrls =
         source.declared().stream()
             .flatMap(type -> type.annotation(CLIENTS.all("requesting")).stream())
             .flatMap(use -> use.first("url", "baseUri").stream());
     Stream<StringValue> arguments =
         source.invocations().stream()
+            // The list "addressed" names the client types whose methods take an address.
             .filter(call -> CLIENTS.has("addressed", call.receiver()))
             .flatMap(
                 call -> Stream.concat(call.arguments().stream(), hostAndPort(call.arguments())));
-    return Stream.concat(arguments, declared);
+    return Stream.concat(arguments, annotatedUrls);
   }
 
   /**

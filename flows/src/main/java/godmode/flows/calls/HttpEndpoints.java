@@ -29,7 +29,11 @@ final class HttpEndpoints {
   private final ParsedRepository repository;
   private final Program program;
   private final ModuleAndServiceNames names;
+
+  /** The methods with a request mapping, by the folder of their module. */
   private final Map<String, List<Endpoint>> endpointsByFolder = new LinkedHashMap<>();
+
+  /** The request of each method that really serves one, which excludes the methods of clients. */
   private final Map<Method, RequestPattern> routes = new HashMap<>();
 
   private record Endpoint(RequestPattern request, Declared<Method> method) {}
@@ -74,6 +78,7 @@ final class HttpEndpoints {
         !declaration.isPrivate() && !declaration.isStatic() && !declaration.name().equals("new");
     return method.program().declarations(method.type(), declaration).stream()
         .flatMap(declared -> declared.member().annotations().stream())
+        // A request is "awaited" if its sender waits for the response.
         .filter(HttpMappings::isAwaited)
         .findFirst()
         .or(() -> RpcServers.dubbo(method.type()).filter(unused -> isExported))
@@ -91,7 +96,7 @@ final class HttpEndpoints {
                   Stream.of("server.servlet.context-path", "spring.webflux.base-path")
                       .flatMap(key -> method.setting(key).stream())
                       .limit(1)
-                      .flatMap(path -> RequestPattern.of("", path).path().stream());
+                      .flatMap(path -> RequestPattern.of(/* name= */ "", path).path().stream());
               String path =
                   Stream.concat(prefix, request.path().stream()).collect(Collectors.joining("/"));
               return (request.verb() + " /" + path).strip();
@@ -105,6 +110,8 @@ final class HttpEndpoints {
 
   /** The method that handles a call; empty if it is unknown or ambiguous. */
   Optional<TracedMethod> answering(RemoteCall call) {
+    // A server can implement the very interface that the client calls. Only if none in another
+    // module does is the request matched by its path.
     List<TracedMethod> handlers =
         call.implementations()
             .filter(method -> !method.type().folder().equals(call.in().type().folder()))
@@ -129,6 +136,8 @@ final class HttpEndpoints {
   private Optional<RequestPattern> requestOf(RemoteCall call) {
     AstNode code = call.site().call();
     Optional<JavaType> client = call.declared();
+    // Without a declarative client, such as a Feign interface, the call's own name and URL give the
+    // request.
     return client.isEmpty()
         ? RemoteTargets.of(repository)
             .address(call.site())
@@ -144,8 +153,9 @@ final class HttpEndpoints {
         call.host()
             // The id of a module is a prefix, a colon and its folder.
             .map(host -> names.owner(host).map(id -> id.replaceFirst(".*?:", "")).orElse(host));
-    // A library's client gets its target from its users, so any module with exactly that path
-    // matches.
+    // Without a host, only a declarative client is matched: in a library, it gets its target from
+    // its
+    // users, so any module with exactly that path matches. One segment is too common for that.
     Stream<Endpoint> candidates =
         folder.isPresent()
             ? endpointsByFolder.getOrDefault(folder.get(), List.of()).stream()

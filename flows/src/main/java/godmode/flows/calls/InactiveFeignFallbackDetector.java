@@ -60,6 +60,7 @@ public final class InactiveFeignFallbackDetector extends JavaCodeDetector {
                 call ->
                     !UncalledMethods.of(repository)
                         .isUncalled(call.in().type(), call.in().method()))
+            // One call for each module is enough, because the switch is a setting of the module.
             .filter(call -> visitedFolders.add(FeignClients.folder(call)))
             .filter(call -> missingSwitch(repository, FeignClients.folder(call)).isPresent())
             .toList();
@@ -80,13 +81,15 @@ public final class InactiveFeignFallbackDetector extends JavaCodeDetector {
   private static Optional<String> missingSwitch(ParsedRepository repository, String folder) {
     ModuleSettings settings = ModuleSettings.of(repository);
     Optional<Module> module = Modules.of(repository).in(folder);
-    String key =
+    String breakerKey =
         module.flatMap(SpringCloudRelease::of).map(SpringCloudRelease::breakers).orElse("");
+    // The key is empty if the release is unknown, or needs no switch. A module without known
+    // settings, or with a configuration server, may have the switch elsewhere.
     boolean mayBeSwitchedOn =
-        key.isEmpty()
+        breakerKey.isEmpty()
             || !settings.knows(folder)
             || settings.isRemote(folder)
-            || Stream.of(key, SENTINEL_SWITCH)
+            || Stream.of(breakerKey, SENTINEL_SWITCH)
                 .flatMap(switchKey -> settings.values(folder, switchKey).stream())
                 .anyMatch(value -> !value.equals("false"))
             || ModuleTypes.of(repository).seenBy(folder).stream()
@@ -94,7 +97,7 @@ public final class InactiveFeignFallbackDetector extends JavaCodeDetector {
             || settings.isWritten(EXTERNAL_SETTING);
     return module
         .filter(owner -> !mayBeSwitchedOn)
-        .map(owner -> owner.dependsOn(SENTINEL_LIBRARY) ? SENTINEL_SWITCH : key);
+        .map(owner -> owner.dependsOn(SENTINEL_LIBRARY) ? SENTINEL_SWITCH : breakerKey);
   }
 
   /** Whether a class supplies its own settings, or creates the clients' factory. */

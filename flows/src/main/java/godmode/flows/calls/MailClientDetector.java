@@ -67,6 +67,7 @@ public final class MailClientDetector extends JavaCodeDetector {
     if (calls.isEmpty() || hasOwnSenderBean) {
       return Stream.empty();
     }
+    // Any other mail timeout counts as SET, which means that one exists, with an unknown duration.
     boolean hasTimeoutSetting =
         ModuleSettings.of(repository)
             .has(application.folder(), key -> key.matches("spring\\.mail\\..*timeout"));
@@ -86,6 +87,7 @@ public final class MailClientDetector extends JavaCodeDetector {
   /** The first call in a method that sends mail. */
   private static Stream<RemoteCall> sending(TracedMethod method) {
     return method
+        // Only a call with an effect sends mail; createMimeMessage(), for example, does not.
         .callSites(site -> site.effect().isPresent() && SENDER.matcher(site.on()).matches())
         .limit(1)
         .map(site -> new RemoteCall(method, site));

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * A loop or stream that makes one call per element of a collection of unknown size.
  *
- * @param over the collection
+ * @param loop the loop statement, or the call such as {@code forEach}
+ * @param over the expression that gives the collection
  */
 record PerElementCallLoop(AstNode loop, AstNode over) {
 
@@ -52,6 +53,8 @@ record PerElementCallLoop(AstNode loop, AstNode over) {
   /** The collection over which an enclosing node repeats the call; empty if it is no such loop. */
   private static Optional<AstNode> over(TracedMethod method, AstNode outer, AstNode call) {
     // A call that only produces the collection runs once.
+    // Optional and Mono have methods such as map too, so the chain must start a stream, or its
+    // receiver must be a collection.
     if (outer.calls(PER_ELEMENT_METHOD) && !outer.receiver().has(call)) {
       AstNode receiver = outer.receiver();
       return receiver.chainedCalls().stream()
@@ -77,7 +80,8 @@ record PerElementCallLoop(AstNode loop, AstNode over) {
             .flatMap(
                 condition ->
                     condition.first(node -> node.calls("size") || node.is(Kind.FIELD, "length")));
-    // The collection is that of a for-each header, or the one whose size bounds a counting loop.
+    // The collection is that of a for-each header (the operator "each" in part 0), or the one whose
+    // size bounds a counting loop. A call in the header itself runs once.
     return outer
         .part(0)
         .first(code -> code.is(Kind.UNARY, "each") && !code.has(call))
@@ -88,6 +92,7 @@ record PerElementCallLoop(AstNode loop, AstNode over) {
   /** A collection of beans is small: it has one element per implementing class. */
   private boolean isOfBeans(TracedMethod method) {
     Program program = method.program();
+    // naming() adds the classes that implement an interface from a library.
     return method.typeOf(over).flatMap(TypeReference::element).stream()
         .flatMap(
             elementType ->
@@ -99,7 +104,8 @@ record PerElementCallLoop(AstNode loop, AstNode over) {
   /** The name of the collection. */
   String words() {
     String name = over.is(Kind.CALL) ? JavaNames.property(over.text()) : over.text();
-    // The word stands in for a collection that has no useful name.
+    // The word stands in for a collection that has no useful name: the result of split(), or an
+    // element of an array, which is a BLOCK node.
     return name.isEmpty() || over.calls("split") || over.is(Kind.BLOCK) ? "several" : name;
   }
 }

@@ -33,6 +33,7 @@ public final class ReadOnlyRequests {
 
   /** Whether a name or the address marks it as read-only, or its handler changes nothing. */
   public static boolean isReadOnly(TracedMethod from, TracedSideEffect effect) {
+    // Only a request that looks like a write is in question here.
     if (!effect.effect().changesRemote()) {
       return false;
     }
@@ -54,12 +55,15 @@ public final class ReadOnlyRequests {
   }
 
   private static boolean mayChange(TracedMethod method, Set<Method> visited) {
+    // A method that was visited before adds nothing new, which also ends recursion.
     return visited.add(method.method())
         && (visited.size() > METHODS_MAX
             || method.anyCallSite(site -> mayChange(method, site, visited)));
   }
 
   private static boolean mayChange(TracedMethod method, CallSite site, Set<Method> visited) {
+    // The call has a known effect, or runs code of the repository (its targets) that can be
+    // followed.
     if (site.effect().isPresent() || !site.targets().isEmpty()) {
       return site.has(SideEffect::writes)
           || method.targets(site).anyMatch(callee -> mayChange(callee, visited));

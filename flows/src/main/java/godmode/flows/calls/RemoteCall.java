@@ -19,8 +19,13 @@ import java.util.stream.Stream;
  * timeout.
  *
  * @param in the method that makes the call
+ * @param site the call itself
  */
 record RemoteCall(TracedMethod in, CallSite site) {
+
+  /**
+   * The names of the annotations ("limiting") and reactive operators ("ending") that bound a wait.
+   */
   private static final LibraryNames CLIENTS = LibraryNames.of("clients.yaml");
 
   /**
@@ -39,6 +44,8 @@ record RemoteCall(TracedMethod in, CallSite site) {
    * requests.
    */
   Optional<JavaType> declared() {
+    // A call without a known effect may be on an interface whose file the first scan skipped, and
+    // which is read on demand.
     return (site.effect().isPresent()
             ? in.receiver(site)
             : site.receiver().flatMap(UnparsedTypes.of(in.repository())::resolve))
@@ -87,7 +94,10 @@ record RemoteCall(TracedMethod in, CallSite site) {
   boolean isLimited() {
     List<TracedMethod> callers = in.callers();
     boolean hasLimitAnnotation = isLimitedByAnnotation(in);
-    // A self-invocation bypasses the proxy that applies the annotation.
+    // A self-invocation bypasses the proxy that applies the annotation. So with the annotation,
+    // only
+    // callers in the same class need a limit of their own. Without it, all callers do, and there
+    // must be one.
     return setsTimeLimit(in)
         || ((hasLimitAnnotation || !callers.isEmpty())
             && callers.stream()

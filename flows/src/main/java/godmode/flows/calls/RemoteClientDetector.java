@@ -67,6 +67,8 @@ public final class RemoteClientDetector extends JavaCodeDetector {
         CodeFlowMatch flow = flow(type, type.name() + "." + field.name());
         flow.step("{} creates a client with gRPC", field.at());
         boolean hasDeadline = ClientTimeoutResolver.isSetForAll(repository, type, grpc);
+        // SET means that a timeout exists, with an unknown duration, and NONE that the client waits
+        // indefinitely.
         flows.add(facts(flow, grpc.name(), hasDeadline ? Timeout.SET : Timeout.NONE, field.at()));
       }
     }
@@ -76,10 +78,13 @@ public final class RemoteClientDetector extends JavaCodeDetector {
   private static Optional<CodeFlowMatch> clientFlow(ConstructedClient client) {
     ClientUsageFinder usage = new ClientUsageFinder(client);
     List<RemoteCall> calls = usage.calls();
-    // A library may be the only user of a bean or its parts, and set limits that are not seen.
+    // A library may be the only user of a bean or its parts, and set limits that are not seen. That
+    // is
+    // so if the bean only contains the client, or if the client allows a timeout for each request.
     boolean mayBeUsedByLibrary =
         client.in().method().has("Bean")
             && (!client.isReturned() || client.library().is("per-request"));
+    // The trait "if-called" marks a kind of client that counts only if a call to it is found.
     boolean needsCalls = client.library().is("if-called") || mayBeUsedByLibrary;
     boolean isUsed = needsCalls ? !calls.isEmpty() : !usage.types().isEmpty();
     if (!isUsed || RemoteCall.areLimited(calls)) {
@@ -97,6 +102,7 @@ public final class RemoteClientDetector extends JavaCodeDetector {
     if (calls.isEmpty() && !timeout.isSet()) {
       flow.fact(Attributes.CALLS_UNTRACED, true);
     }
+    // Without a timeout, each method that waits without a limit of its own is listed once.
     Set<Method> listedMethods = new HashSet<>();
     return flow.steps(
         calls.stream()
@@ -115,7 +121,9 @@ public final class RemoteClientDetector extends JavaCodeDetector {
   private static boolean isOpenRequest(ConstructedClient request) {
     TracedMethod method = request.in();
     AstNode lastArgument = request.code().last();
-    // A second argument may be a body instead, so it must look like a time.
+    // A third argument is taken for the timeout. A second one may be a body instead, so it must
+    // look
+    // like a time.
     boolean hasTimeout =
         request.code().arguments().size() > 2
             || (request.code().arguments().size() == 2
@@ -130,6 +138,7 @@ public final class RemoteClientDetector extends JavaCodeDetector {
         !method.callers().isEmpty()
             || (!method.method().isStatic()
                 && FrameworkAnnotations.isBean(method.program(), method.type()));
+    // A method can have callers that are dead code themselves.
     return mayRun
         && !hasTimeout
         && !UncalledMethods.of(method.repository()).isUncalled(method.type(), method.method())
@@ -150,19 +159,21 @@ public final class RemoteClientDetector extends JavaCodeDetector {
   private static Stream<CodeFlowMatch> feign(ParsedRepository repository) {
     record Alike(String folder, Timeout timeout) {}
     FeignClients feign = FeignClients.of(repository);
-    Map<Alike, List<JavaType>> similar = new LinkedHashMap<>();
+    Map<Alike, List<JavaType>> clientsByGroup = new LinkedHashMap<>();
     for (JavaType type : feign.used()) {
-      // With this annotation, the calls go through Dubbo instead of Feign's HTTP client.
+      // With this annotation, the calls go through Dubbo instead of Feign's HTTP client. Without
+      // @EnableFeignClients, no client is made at all.
       if (!type.has("DubboTransported")
           && Program.of(repository).disabledCode().makesClients(type)
           && !RemoteCall.areLimited(feign.calls(type))) {
         feign
             .timeout(type)
             .map(timeout -> new Alike(type.folder(), timeout))
-            .ifPresent(key -> similar.computeIfAbsent(key, unused -> new ArrayList<>()).add(type));
+            .ifPresent(
+                key -> clientsByGroup.computeIfAbsent(key, unused -> new ArrayList<>()).add(type));
       }
     }
-    return similar.entrySet().stream()
+    return clientsByGroup.entrySet().stream()
         .map(entry -> feign(entry.getValue(), entry.getKey().timeout()));
   }
 
@@ -185,6 +196,8 @@ public final class RemoteClientDetector extends JavaCodeDetector {
   static CodeFlowMatch facts(
       CodeFlowMatch flow, String client, Timeout timeout, SourceLocation at) {
     flow.fact(Attributes.CLIENT, client, at);
+    // A configured duration is reported as such. Otherwise the fact says where the timeout comes
+    // from: a default, or nowhere.
     return timeout.isSet() && timeout.time().isPresent()
         ? flow.fact(Attributes.LONGEST_CALL, timeout.time().get().duration(), at)
         : flow.fact(Attributes.RESPONSE_TIMEOUT, timeout.source(), at);

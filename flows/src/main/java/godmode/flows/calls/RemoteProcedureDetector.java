@@ -41,17 +41,19 @@ public final class RemoteProcedureDetector implements Detector {
     for (JavaType type : program.types()) {
       for (JavaType.Variable field : type.fields()) {
         boolean isDubbo = RpcCallRecognizer.isReference(type, field);
-        // The generated clients of gRPC end with "Stub".
-        Optional<String> server =
+        // The generated clients of gRPC end with "Stub". Only a module that can be started is a
+        // component, and so the source of a connection.
+        Optional<String> serverFolder =
             modules.isStartable(type.folder()) && (isDubbo || field.type().endsWith("Stub"))
                 ? servers.server(new TypeReference(field.type(), type), type.folder())
                 : Optional.empty();
-        if (server.isPresent() && reportedPairs.add(type.folder() + " " + server.get())) {
+        if (serverFolder.isPresent()
+            && reportedPairs.add(type.folder() + " " + serverFolder.get())) {
           String owner = Module.id(type.folder());
           String protocol = isDubbo ? "dubbo" : "grpc";
           SourceLocation at = field.at();
           sink.of(id(), new Evidence.Source(owner, SourceFileKind.APPLICATION, Environment.DEFAULT))
-              .stated(ConnectionSeen.call(owner, Module.id(server.get()), protocol, at), at);
+              .stated(ConnectionSeen.call(owner, Module.id(serverFolder.get()), protocol, at), at);
         }
       }
     }

@@ -103,6 +103,7 @@ final class RemoteTargets {
   Optional<String> host(RemoteCall call) {
     JavaType caller = call.in().type();
     CallSite site = call.site();
+    // A declarative client, such as a Feign interface, names its target in an annotation.
     if (call.declared().isPresent()) {
       return host(call.declared().get());
     }
@@ -114,6 +115,7 @@ final class RemoteTargets {
           .map(folder -> folder.substring(folder.lastIndexOf('/') + 1));
     }
     String address = address(site).orElse("");
+    // A fluent client with a mere path relies on its base address.
     if (!FLUENT.contains(site.on()) || address.contains("://")) {
       return host(caller, address);
     }

@@ -16,7 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Decides which service gets an HTTP request of one application. */
+/**
+ * Decides which service gets an HTTP request of one application. A "use" is one call in the code,
+ * with its target service and the route there ({@code detail()}), as far as they are known.
+ */
 final class RequestTargets {
 
   /** Matches {@code localhost:8080} and {@code 127.0.0.1}. */
@@ -32,12 +35,17 @@ final class RequestTargets {
   private static final Pattern PRIVATE_HOST =
       Pattern.compile("[^.]*|.*\\.(local|localhost|internal|test)");
 
+  /**
+   * Has the pattern "client-names", whose group 1 is {@code Stock} for a class {@code StockClient}.
+   */
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
 
   /** A shorter path, such as {@code /messages}, may just as well be that of another system. */
   private static final int DISTINCTIVE_SEGMENTS_MIN = 2;
 
   private final ParsedRepository repository;
+
+  /** The folder of the calling application's module. */
   private final String folder;
 
   RequestTargets(ParsedRepository repository, String folder) {
@@ -63,6 +71,8 @@ final class RequestTargets {
         Environment.DEFAULT,
         unused ->
             used.request()
+                // The code names no host, or only a local one, so the path has to identify the
+                // service.
                 .filter(it -> used.target().isEmpty() || LOCAL.matcher(used.target()).matches())
                 .map(request -> byPath(used, request))
                 .orElse(used));
@@ -75,6 +85,7 @@ final class RequestTargets {
    */
   private UsedTarget sentTo(
       UsedTarget used, WrittenRequest request, ConfiguredAddresses.Address address) {
+    // An address has no path if its host is not in the repository.
     if (address.path().isEmpty() && PRIVATE_HOST.matcher(address.target()).matches()) {
       // Such a name belongs to an ingress or to a developer's machine.
       UsedTarget matchedByPath = byPath(used, request);
@@ -117,6 +128,7 @@ final class RequestTargets {
                             && coversWholePath(it, requested))
                 .toList()
             : routesOfNamedService;
+    // All candidates must belong to one service. Its route stays unknown (empty) if several match.
     return candidates.stream().map(EntryMethod::owner).distinct().count() == 1
         ? used.to(
             candidates.get(0).owner(), candidates.size() == 1 ? candidates.get(0).function() : "")
@@ -135,18 +147,21 @@ final class RequestTargets {
             .filter(it -> !it.equals(Module.id(folder)))
             .distinct()
             .toList();
+    // A match by name alone is a guess, which SIMILAR_NAME records. Without a match, the service
+    // and the route are left empty.
     return candidates.size() == 1
         ? used.to(candidates.get(0), "").atMost(UseOutcome.SIMILAR_NAME)
         : used.to("", "");
   }
 
   private static boolean coversWholePath(EntryMethod route, RequestPattern requested) {
-    return RequestPattern.of("", route.path()).path().size() == requested.path().size();
+    return RequestPattern.of(/* name= */ "", route.path()).path().size() == requested.path().size();
   }
 
   /** The base address may hold the beginning of the path, so the ends are compared. */
   private static boolean answers(EntryMethod entry, RequestPattern requested) {
     RequestPattern route = RequestPattern.parse(entry.function()).orElse(null);
+    // A listener or a schedule has no route. An empty verb stands for any.
     if (route == null
         || route.path().size() < requested.path().size()
         || !(requested.verb().isEmpty()

@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 /** Finds retried calls and what they modify. */
 @AutoService(Detector.class)
 public final class RetriedCallDetector extends JavaCodeDetector {
+
+  /** The names that tell whether repeating a call is harmful, from {@code idempotence.yaml}. */
   private static final LibraryNames WORDS = Retry.WORDS;
 
   /** Limits how many calls a finding lists as steps. */
@@ -42,6 +44,7 @@ public final class RetriedCallDetector extends JavaCodeDetector {
     super("java-retries");
   }
 
+  /** An effect, such as an insert or a POST request, that a retry in a method repeats. */
   private record Retried(TracedMethod method, Retry retry, TracedSideEffect effect) {
 
     /** Whether an idempotency key or a version column makes a repetition harmless. */
@@ -67,13 +70,17 @@ public final class RetriedCallDetector extends JavaCodeDetector {
   }
 
   private static Stream<Retried> retried(TracedMethod method) {
-    // A failed transaction is rolled back before the next attempt.
+    // A failed transaction is rolled back before the next attempt. A request that looks like a
+    // write is
+    // harmless if the method that sends it declares itself read-only.
     Predicate<TracedSideEffect> harmlessInMethod =
         effect ->
             effect.effect().changesDatabase()
                 ? method.inTransaction()
                 : effect.effect().changesRemote() && ReadOnlyRequests.asks(effect.last().member());
 
+    // Under a retry template, database writes are never reported, and a method on the way that is
+    // named as idempotent excuses any effect.
     Predicate<TracedSideEffect> harmlessInTemplate =
         effect ->
             effect.effect().changesDatabase()
@@ -91,6 +98,7 @@ public final class RetriedCallDetector extends JavaCodeDetector {
         .tracedEffects(
             effect ->
                 retry.repeats(effect.first()) && accumulates(effect) && !isHarmless.test(effect))
+        // Writing a loaded row back stores the same again, and a POST request may only read.
         .filter(
             effect ->
                 !IdempotentWriteBackCheck.isWriteBack(method, effect)
@@ -105,18 +113,22 @@ public final class RetriedCallDetector extends JavaCodeDetector {
     AstNode call = effect.callSite().call();
     return switch (effect.effect().kind()) {
       case REMOTE_CALL ->
-          // PUT and DELETE are idempotent.
+          // PUT and DELETE are idempotent, and so are calls that set a state, such as updateOrder.
           effect.effect().writes()
               && !call.calls(WORDS.pattern("setting"))
               && !call.mentions(Set.of("PUT", "DELETE"));
+      // Only an insert, such as save or persist, adds a row each time.
       case DATABASE -> effect.effect().writes() && call.calls(WORDS.pattern("adding"));
       case MAIL, PUBLISH -> true;
+      // Starting a local process is not judged.
       case PROCESS -> false;
     };
   }
 
   /** Whether it is a fire-and-forget message after which nothing can fail and trigger a retry. */
   private static boolean isSentLast(TracedMethod from, Retry retry, TracedSideEffect effect) {
+    // The clients of "unawaited" brokers, such as Kafka, return before the broker responds. In a
+    // loop, a later iteration can still fail.
     boolean isLast =
         WORDS.has("unawaited", effect.effect().technology())
             && !effect.anyCallSite(site -> site.is(CallSite.Context.LOOP));
@@ -124,7 +136,9 @@ public final class RetriedCallDetector extends JavaCodeDetector {
       TracedMethod method = from.other(effect.path().get(i));
       CallSite callOnPath = effect.callSites().get(i);
       boolean isInCallee = i > 0;
-      // Later calls do not count if they only log, or lie in another branch.
+      // In the retrying method, only the retried calls matter, and in a callee all do. Later calls
+      // do
+      // not count if they handle a failure, only log, or lie in another branch.
       isLast =
           method.callSites().stream()
               .skip(method.callSites().indexOf(callOnPath) + 1L)

@@ -44,11 +44,12 @@ public final class RetriedCallLimitsDetector implements Detector {
     // Whoever adds the annotation chooses its default too.
     Limit.Value attempts =
         RetryAttempts.of(method).map(it -> Limit.Value.written(it)).orElse(Limit.Value.UNKNOWN);
-    Limit.Setting annotation =
-        new Limit.Setting("the attempts", "", Limit.Unit.NUMBER, retry.start().at());
+    Limit.Setting attemptsSetting =
+        new Limit.Setting("the attempts", /* text= */ "", Limit.Unit.NUMBER, retry.start().at());
     String retrierName = retry.by() + " in " + method.name();
     Set<Limit> limits = new LinkedHashSet<>();
     for (TracedSideEffect effect : method.tracedEffects()) {
+      // A failure in another thread (not "inline") does not trigger the retry.
       if (!effect.effect().is(SideEffect.Kind.REMOTE_CALL) || !effect.isInline()) {
         continue;
       }
@@ -63,7 +64,7 @@ public final class RetriedCallLimitsDetector implements Detector {
                 scope.get(),
                 Limit.Kind.ATTEMPTS,
                 attempts,
-                annotation));
+                attemptsSetting));
         Timeout.of(method, effect)
             .flatMap(timeout -> response(owner, scope.get(), call, timeout))
             .ifPresent(limits::add);
@@ -94,7 +95,8 @@ public final class RetriedCallLimitsDetector implements Detector {
                   scope,
                   Limit.Kind.RESPONSE,
                   value,
-                  new Limit.Setting("the read timeout", "", Limit.Unit.MILLISECONDS, at));
+                  new Limit.Setting(
+                      "the read timeout", /* text= */ "", Limit.Unit.MILLISECONDS, at));
             });
   }
 

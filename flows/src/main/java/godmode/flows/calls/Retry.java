@@ -23,6 +23,11 @@ import java.util.stream.Stream;
  */
 record Retry(String by, CodeFlowStep start, AstNode work) {
   static final Set<String> ANNOTATIONS = Set.of("Retry", "Retryable");
+
+  /**
+   * The names of retry templates, of their methods, and of exceptions that leave no effect
+   * ("races").
+   */
   static final LibraryNames WORDS = LibraryNames.of("idempotence.yaml");
 
   /** The retry that an annotation requests, unless it has no effect or only handles lost races. */
@@ -75,6 +80,7 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
                         .targets(callSite)
                         .flatMap(helper -> retriesInHelper(helper, callSite.call())));
     return Stream.concat(directRetries(method), throughHelpers)
+        // The result is the same for every retry, so the module is searched only if one was found.
         .filter(retry -> !isSelective(method));
   }
 
@@ -105,6 +111,7 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
         .flatMap(name -> Stream.ofNullable(WORDS.table("templates").get(name)))
         .map(
             templateName ->
+                // Part 0 is the receiver, so part 1 is the first argument: the retried code.
                 new Retry(templateName, start, method.values().resolved(callSite.call().part(1))));
   }
 
@@ -112,6 +119,8 @@ record Retry(String by, CodeFlowStep start, AstNode work) {
   private static boolean isSelective(TracedMethod method) {
     return method.program().inModule(method.type().folder()).stream()
         .flatMap(type -> type.bodies().stream())
+        // The list "making" has the types that build a template, and "deciding" the methods that
+        // give it a custom policy. A node has its name in its text or in its type.
         .filter(body -> body.any(code -> WORDS.has("making", code.text() + code.type())))
         .flatMap(body -> body.all(code -> true).stream())
         .anyMatch(

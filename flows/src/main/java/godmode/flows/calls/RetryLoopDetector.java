@@ -44,6 +44,8 @@ public final class RetryLoopDetector extends JavaCodeDetector {
             .fact(Attributes.ATTEMPTS_LIMITED, retryLoop.isLimited())
             .fact(Attributes.HAS_BACKOFF, retryLoop.isPausing())
             .fact(Attributes.SYNCHRONOUS, isAwaited);
+    // The effect marks the retried call as one to another service or broker. Without it, as for a
+    // database, the rule reports the loop only as information.
     method
         .tracedEffects(effect -> !effect.effect().is(SideEffect.Kind.DATABASE))
         .filter(effect -> retryLoop.loop().has(effect.first().call()))

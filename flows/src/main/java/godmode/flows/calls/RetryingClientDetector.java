@@ -81,6 +81,7 @@ public final class RetryingClientDetector extends JavaCodeDetector {
 
   /** Whether an argument limits the retries to failures in which the request was never sent. */
   private static boolean selectsUnsentRequests(AstNode argument) {
+    // The pattern "not-begun" matches names such as ConnectException and 503.
     return argument.any(code -> Retry.WORDS.matches("not-begun", code.text() + code.type()));
   }
 
@@ -99,7 +100,7 @@ public final class RetryingClientDetector extends JavaCodeDetector {
         String retriedBy = isApache ? "a handler for all requests" : "Ribbon, all operations";
         flows.add(
             RetriedCallDetector.facts(
-                flow, retriedBy, "sends POST, PUT and DELETE requests", false));
+                flow, retriedBy, "sends POST, PUT and DELETE requests", /* hasKey= */ false));
       }
     }
     return flows.stream();
@@ -133,11 +134,16 @@ public final class RetryingClientDetector extends JavaCodeDetector {
             site ->
                 CodeFlowMatch.at(
                     site, CodeFlowKind.RETRIED_CALL, "{} lets Feign retry failed calls"))
-        .map(flow -> RetriedCallDetector.facts(flow, "a Retryer", POST, false).steps(posts));
+        .map(
+            flow ->
+                RetriedCallDetector.facts(flow, "a Retryer", POST, /* hasKey= */ false)
+                    .steps(posts));
   }
 
   /** A library's client belongs to a module only if the module calls it. */
   private static boolean belongsTo(String folder, JavaType client, List<RemoteCall> calls) {
+    // In the module itself, a Spring client must be called. A plain Feign interface, which a
+    // builder implements, always counts.
     return client.folder().equals(folder)
         ? !calls.isEmpty() || !client.has("FeignClient")
         : calls.stream().map(FeignClients::folder).anyMatch(folder::equals);
@@ -166,13 +172,15 @@ public final class RetryingClientDetector extends JavaCodeDetector {
     CodeFlowMatch flow = post.flow(CodeFlowKind.RETRIED_CALL);
     flow.step("Feign repeats every request of this client", RemoteClientDetector.feignAt(type));
     flow.step("{} " + POST, post.method().at());
-    return Stream.of(RetriedCallDetector.facts(flow, "Feign's default Retryer", POST, false));
+    return Stream.of(
+        RetriedCallDetector.facts(flow, "Feign's default Retryer", POST, /* hasKey= */ false));
   }
 
   /** The methods of a Feign client that change something by POST, also those that it inherits. */
   private static Stream<TracedMethod> posts(ParsedRepository repository, JavaType client) {
     return Program.of(repository).withSupertypes(client).stream()
         .flatMap(owner -> owner.methods().stream())
+        // Plain Feign marks its requests with @RequestLine.
         .filter(method -> client.has("FeignClient") || method.has("RequestLine"))
         .filter(method -> HttpMappings.isPost(method) && !RetriedCallDetector.isHarmless(method))
         .map(method -> TracedMethod.of(repository, client, method));

@@ -29,6 +29,7 @@ final class RpcServers {
 
   private static final Set<String> DUBBO = Set.of("DubboService", "Service");
 
+  /** The folders of the modules that implement each service, by the service's name. */
   private final Map<String, Set<String>> foldersByService = new HashMap<>();
 
   private RpcServers(ParsedRepository repository) {
@@ -37,6 +38,8 @@ final class RpcServers {
       for (String supertype : type.supertypes()) {
         String name = new TypeReference(supertype, type).simple();
         Matcher base = BASE.matcher(name);
+        // A gRPC server extends a generated base class, and a Dubbo server implements the service's
+        // interface.
         if (base.matches() || isDubbo) {
           foldersByService
               .computeIfAbsent(base.matches() ? base.group(1) : name, unused -> new TreeSet<>())
