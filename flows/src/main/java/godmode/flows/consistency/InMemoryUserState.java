@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * A collection field that holds user data, as opposed to the process's own working state. The names
  * that tell them apart are in {@code memory.yaml}.
  *
+ * @param method the method that changes the collection
  * @param put the call in the method that adds to the collection
  * @param owner the type that declares the field
  */
@@ -54,6 +55,12 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
         .filter(InMemoryUserState::isLasting);
   }
 
+  /**
+   * Whether the field is a modifiable collection of a kind that can hold user state. A "fixed" one
+   * comes from a factory such as {@code List.of}. Any map counts, a cache only if it holds what
+   * users must present again, and a list only if it is static or in a bean, where it outlives a
+   * request.
+   */
   private boolean isCollection() {
     return initialValue()
             .filter(initialValue -> !NAMES.matches("fixed", initialValue.text()))
@@ -71,6 +78,7 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
             .flatMap(
                 constructor ->
                     new VariableDefinitions(constructor.body()).of(field.name()).stream());
+    // NONE means that the declaration has no initializer.
     return field.value().is(Kind.NONE)
         ? assignedValues.filter(value -> value.is(Kind.NEW) || value.calls("build")).findFirst()
         : Optional.of(field.value());
@@ -94,15 +102,19 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
     Stream<String> words = WORDS.splitAsStream(names).map(word -> word.toLowerCase(Locale.ROOT));
     Optional<JavaType> elementType =
         new TypeReference(field.type(), owner).element().flatMap(method.program()::resolve);
+    // The list "working" matches collections of connections, locks or listeners, and "transient"
+    // words such as "cache" or "pool". Codes that users must present again count even in a "cache".
     return NAMES.matches("working", field.type())
         || (!holdsUserTokens() && words.anyMatch(word -> NAMES.matches("transient", word)))
         // An element with a future or a callback ends with the work that waits for it.
         || elementType.map(JavaType::fields).orElse(List.of()).stream()
-            .anyMatch(part -> NAMES.matches("awaited", part.type()));
+            .anyMatch(elementField -> NAMES.matches("awaited", elementField.type()));
   }
 
   /** Whether it caches external data, or holds the response to a request in flight. */
   private boolean isLookedUp() {
+    // The call is put(key, value), where part 1 is the key. The "lookups" are methods such as find
+    // or load.
     return put.arguments().size() == 2
         && (put.part(1).text().matches("(?i)(get)?(request|correlation)Id")
             || method.dependsOnValue(
@@ -132,6 +144,11 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
             || relatedTypes.stream().anyMatch(relatedType -> isHeld(program, relatedType)));
   }
 
+  /**
+   * Whether an annotation limits a bean to a request or session, or makes it a stand-in. The list
+   * "passing" has annotations such as {@code @RequestScope} and {@code @DefaultBean}, "choosing"
+   * those such as {@code @Profile}, and "elsewhere" profiles such as test and dev.
+   */
   private static boolean marksScopedOrSubstitute(AnnotationUse use) {
     List<String> values = use.all().stream().map(StringValue::text).toList();
     return NAMES.matches("passing", use.name())
@@ -147,6 +164,7 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
                 Stream.of(type.name()),
                 program.supertypeRefs(type).stream().map(TypeReference::simple))
             .toList();
+    // The constants of an enum live as long as the process.
     return type.kind() == Declaration.Kind.ENUM
         || FrameworkAnnotations.isBean(program, type)
         || program.types().stream()
@@ -168,6 +186,7 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
   private boolean reads(Method candidate) {
     List<AstNode> uses = candidate.body().all(code -> code.name().equals(field.name()));
     boolean isFlushingJob =
+        // A flushing job removes ("taking") entries on a schedule.
         ScheduledTasks.schedule(candidate).isPresent() && !calls(candidate, "taking").isEmpty();
     // A use that is not an addition is a read. "new" is the name of a constructor.
     return uses.size() > calls(candidate, "putting").size()
@@ -219,6 +238,12 @@ record InMemoryUserState(TracedMethod method, AstNode put, JavaType owner, Varia
             .noneMatch(caller -> FrameworkAnnotations.isStartup(caller.type(), caller.method()));
   }
 
+  /**
+   * Returns the calls on the field in a method.
+   *
+   * @param nameGroup the key of a list of method names in {@code memory.yaml}, such as {@code
+   *     putting}
+   */
   private List<AstNode> calls(Method enclosingMethod, String nameGroup) {
     return enclosingMethod
         .body()

@@ -19,7 +19,13 @@ import java.util.stream.Stream;
 
 /** Finds read-modify-write sequences on Redis and similar stores. */
 final class KeyValueReadModifyWrite {
+
+  /**
+   * The names of the methods that read and write such stores, directly or in an application's
+   * wrapper.
+   */
   private static final LibraryNames NAMES = LibraryNames.of("updates.yaml");
+
   private static final NamePattern WRITING =
       NamePattern.of(NAMES.pattern("writing") + "|" + NAMES.pattern("wrapped-writing"));
 
@@ -28,7 +34,7 @@ final class KeyValueReadModifyWrite {
 
   private KeyValueReadModifyWrite() {}
 
-  /** The first such value of a method. Clients may make their own steps atomic in the store. */
+  /** The flow of the first value that a method reads and writes back. */
   static Optional<CodeFlowMatch> in(TracedMethod method) {
     for (CallSite write : method.callSites()) {
       Optional<String> store =
@@ -55,7 +61,13 @@ final class KeyValueReadModifyWrite {
     return Optional.empty();
   }
 
-  /** The store that a call reads or writes, itself or by a method around its client. */
+  /**
+   * Returns the name of the store that a call reads or writes, itself or by a method around its
+   * client.
+   *
+   * @param access {@code reading} or {@code writing}, the key of the method names in {@code
+   *     updates.yaml}
+   */
   private static Optional<String> store(TracedMethod method, CallSite callSite, String access) {
     Stream<TracedMethod> wrappers =
         callSite.call().calls(NAMES.pattern("wrapped-" + access))
@@ -69,12 +81,15 @@ final class KeyValueReadModifyWrite {
   }
 
   private static Stream<String> client(TracedMethod method, CallSite callSite, String access) {
+    // A call with targets runs code of the repository, and so is a wrapper and no client library.
     if (!callSite.call().calls(NAMES.pattern(access)) || !callSite.targets().isEmpty()) {
       return Stream.empty();
     }
     Program program = method.program();
     return method.typeOf(callSite.call().root(Kind.CALL)).stream()
         .flatMap(
+            // A library's type is recognized by its package, and one of the repository only by a
+            // name such as RedisUtil.
             receiverType ->
                 program.resolve(receiverType).isEmpty()
                     ? receiverType.fullNames().stream()
@@ -89,6 +104,8 @@ final class KeyValueReadModifyWrite {
 
   /** A bucket, or what {@code boundValueOps(key)} gives, has the key in the object. */
   private static boolean isSameKey(AstNode read, AstNode write) {
+    // The key consists of all arguments of the read, as in hget(key, field), except for a default
+    // value. The write has these too, followed by the new value.
     int keyLength = read.calls("getOrDefault") ? 1 : read.arguments().size();
     boolean isKeyInReceiver =
         keyLength == 0 || (read.receiver().is(Kind.CALL) && write.receiver().is(Kind.CALL));
@@ -111,6 +128,7 @@ final class KeyValueReadModifyWrite {
     Predicate<AstNode> computesFromOldValue =
         sum ->
             ArithmeticExpressions.isArithmetic(sum)
+                // An addition with a string is a concatenation.
                 && !sum.has(Kind.TEXT)
                 && usesOldValue.test(sum);
     if (method.values().definitionsBefore(write.arguments(), write.at()).stream()
@@ -123,12 +141,16 @@ final class KeyValueReadModifyWrite {
       return NAMES.matches("locks", method.method().name())
           || write.part(1).any(part -> NAMES.matches("locks", part.text()));
     }
+    // Otherwise the loaded object must be changed, or its version be checked, before the write.
+    // Part 0 is the receiver, the assigned target or the condition.
     return method.all(code -> changes(code, write) || asksForVersion(code)).stream()
         .anyMatch(code -> code.isBefore(write) && usesOldValue.test(code.part(0)));
   }
 
   /** Whether a node changes an object that is then written. */
   private static boolean changes(AstNode code, AstNode write) {
+    // A change is a call such as add(x), or an update in place such as += or ++. A binary operation
+    // changes nothing.
     boolean changes =
         code.is(Kind.CALL)
             ? code.calls(NAMES.pattern("growing")) && !code.arguments().isEmpty()

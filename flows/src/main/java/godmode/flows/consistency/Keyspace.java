@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 /**
  * A Cassandra keyspace that a script or Java code creates.
  *
+ * @param name empty if the code does not show it
  * @param copies the replication factor in each data center
  */
 record Keyspace(String name, List<Integer> copies, SourceLocation at) {
@@ -80,7 +81,8 @@ record Keyspace(String name, List<Integer> copies, SourceLocation at) {
         if (code.is(Kind.CALL)) {
           // Without an argument, the builder's replication factor is 1.
           String factor = code.argument(0).map(AstNode::text).orElse("1");
-          keyspaces.add(new Keyspace("", copies(":" + factor), code.at()));
+          // The colon lets the factor be parsed like an option of a statement.
+          keyspaces.add(new Keyspace(/* name= */ "", copies(":" + factor), code.at()));
         }
       }
     }

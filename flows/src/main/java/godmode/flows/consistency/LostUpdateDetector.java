@@ -27,6 +27,7 @@ public final class LostUpdateDetector extends JavaCodeDetector {
     super("java-updates");
   }
 
+  /** This detector is slow, so it is started first. */
   @Override
   public boolean isLong() {
     return true;
@@ -50,6 +51,7 @@ public final class LostUpdateDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    // Without a database, there is no row to read and write back.
     if (!method.has(SideEffect.Kind.DATABASE)) {
       return Stream.concat(
           KeyValueReadModifyWrite.in(method).stream(), ConditionalWrite.in(method).stream());
@@ -70,8 +72,11 @@ public final class LostUpdateDetector extends JavaCodeDetector {
   private static Optional<CodeFlowMatch> computed(
       TracedMethod method, List<ReadModifyWrite> numericUpdates) {
     return numericUpdates.stream()
+        // Version counters are reported separately.
         .filter(update -> !update.isVersion())
         .map(update -> ReadModifyWriteSite.of(method, update))
+        // noticedBy() is the mechanism that detects a concurrent write, such as a version or a
+        // lock.
         .min(Comparator.comparing(rewrite -> rewrite.noticedBy().isPresent()))
         .map(rewrite -> rewrite.flow("computes", "writes it back"));
   }

@@ -62,6 +62,7 @@ public final class ProcessLocalStateDetector extends JavaCodeDetector {
    */
   private static String inMemoryStoreName(AstNode code) {
     if (code.is(Kind.TEXT, Kind.CLASS)) {
+      // A connector's configuration names the class in a string, or by a class literal.
       return code.text().endsWith(MEMORY_OFFSET_STORE) || code.type().endsWith(MEMORY_OFFSET_STORE)
           ? MEMORY_OFFSET_STORE
           : "";
@@ -84,7 +85,13 @@ public final class ProcessLocalStateDetector extends JavaCodeDetector {
     return Stream.concat(stateFlows, InMemoryDeduplication.in(method).stream());
   }
 
-  /** From a request to the first collection in which it leaves state. */
+  /**
+   * Follows the calls of a request to the first collection in which it leaves state.
+   *
+   * @param steps the calls that have led from the request's handler to this method
+   * @param changesOnlyMemory whether the request is meant to change something, and reaches no
+   *     database or service
+   */
   private static Optional<CodeFlowMatch> follow(
       TracedMethod method, List<CodeFlowStep> steps, boolean changesOnlyMemory) {
     // A method that reloads external data fills a cache.
@@ -95,6 +102,9 @@ public final class ProcessLocalStateDetector extends JavaCodeDetector {
       AstNode call = callSite.call();
       Optional<Variable> field =
           InMemoryUserState.changedBy(method, call)
+              // If memory is all that the request changes, any collection that is read later is
+              // state. Otherwise it may be a cache, unless a later request is known to depend on
+              // it.
               .filter(state -> changesOnlyMemory ? state.isRead() : state.isAwaited())
               .map(InMemoryUserState::field);
       if (field.isPresent()) {

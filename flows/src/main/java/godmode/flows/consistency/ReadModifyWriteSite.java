@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 /**
  * A value that a method reads and writes back, with any protection against concurrent writes.
  *
+ * @param read the node that reads or computes the value
+ * @param written the node that writes it back
  * @param entity the owner of the value; empty for a value under a key
  * @param value its name in reports
  */
@@ -44,11 +46,11 @@ record ReadModifyWriteSite(
   }
 
   /** The flow, with the verbs of its two steps. */
-  CodeFlowMatch flow(String reads, String writes) {
+  CodeFlowMatch flow(String readVerb, String writeVerb) {
     return method
-        .flow(CodeFlowKind.READ_MODIFY_WRITE, "{} " + reads + " " + value, read)
+        .flow(CodeFlowKind.READ_MODIFY_WRITE, "{} " + readVerb + " " + value, read)
         .fact(Attributes.VALUE, value)
-        .step("{} " + writes, written)
+        .step("{} " + writeVerb, written)
         .fact(Attributes.CONFLICT_CHECK, noticedBy().orElse("nothing"))
         .steps(stepsToTable());
   }
@@ -78,6 +80,7 @@ record ReadModifyWriteSite(
     if (entityType.filter(row -> OptimisticLocking.isVersioned(program, row)).isPresent()) {
       return Optional.of("a version");
     }
+    // The value belongs to a child object, and the write saves a versioned entity that contains it.
     if (writes().anyMatch(write -> OptimisticLocking.isVersioned(program, write.callSite()))) {
       return Optional.of("the version of its parent");
     }
@@ -120,6 +123,7 @@ record ReadModifyWriteSite(
     return locks.isEmpty() || locks.contains(Optional.empty()) ? Optional.empty() : locks.get(0);
   }
 
+  /** The protection in the SQL itself: a row lock, or a condition that checks the old value. */
   private Optional<String> statement() {
     if (method.tracedEffects().stream()
         .flatMap(effect -> method.statement(effect.callSite()).stream())

@@ -29,6 +29,7 @@ public final class ReplicaReadDetector extends JavaCodeDetector {
   /** Finds a write that takes a value read from a replica, or is guarded by it. */
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    // The declaration of a local variable reads from a replica; its text is the variable's name.
     return method
         .all(code -> code.is(Kind.LOCAL) && code.any(ReplicaReadDetector::asksReplica))
         .stream()
@@ -36,8 +37,8 @@ public final class ReplicaReadDetector extends JavaCodeDetector {
         .limit(1);
   }
 
-  private static Stream<CallSite> basedOn(TracedMethod method, AstNode read) {
-    Predicate<AstNode> isReadValue = code -> code.is(Kind.NAME, read.text());
+  private static Stream<CallSite> basedOn(TracedMethod method, AstNode readDeclaration) {
+    Predicate<AstNode> isReadValue = code -> code.is(Kind.NAME, readDeclaration.text());
     return method
         .callSites(callSite -> callSite.has(SideEffect::changesDatabase))
         .filter(

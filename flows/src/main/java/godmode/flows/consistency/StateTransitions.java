@@ -41,6 +41,8 @@ final class StateTransitions {
 
   private void add(TracedMethod method) {
     for (PropertyAccess access : method.propertyWrites()) {
+      // Only a property such as "status" counts, of an object that a variable holds and whose type
+      // can so be found.
       if (NAMES.matches("state", access.property())
           && !access.variable().isEmpty()
           && !isCreated(method, access)) {
@@ -53,7 +55,10 @@ final class StateTransitions {
     }
   }
 
-  /** Whether it sets the initial state of a new row. */
+  /**
+   * Whether it sets the initial state of a new row. A new object that is passed to an update stands
+   * for an existing row.
+   */
   private static boolean isCreated(TracedMethod method, PropertyAccess access) {
     return EntityTracker.isConstructed(method.values().resolved(access.object()))
         && method.all(code -> code.is(Kind.CALL) && code.text().startsWith("update")).stream()
@@ -82,6 +87,8 @@ final class StateTransitions {
     Set<String> mentionedStates = new HashSet<>(assignedStates);
     mentionedStates.add(writtenState);
     check.walk(code -> mentionedStates.add(code.text()));
+    // Some state must be a constant other than the "switches", such as ENABLED or 1, for which the
+    // last write should win. And two writers must be able to differ.
     return mentionedStates.stream()
             .anyMatch(
                 state -> CONSTANT.matcher(state).matches() && !NAMES.matches("switches", state))

@@ -11,6 +11,11 @@ import java.util.Optional;
  * Finds IDs made of a timestamp and a few random digits, which eventually collide across instances.
  */
 final class TimestampId {
+
+  /**
+   * The names of methods that generate an ID ("making"), and of parts that keep IDs apart, such as
+   * a worker id or a UUID ("apart").
+   */
   private static final LibraryNames NAMES = WallClockDetector.NAMES;
 
   /** This many distinct IDs per second are enough. */
@@ -26,6 +31,7 @@ final class TimestampId {
     boolean generatesId =
         NAMES.matches("making", method.method().name())
             && method.method().result().matches("String|[lL]ong");
+    // With several clock readings, it is unknown which one makes the ID.
     boolean isUsedGenerator = generatesId && clocks.size() == 1 && !method.callers().isEmpty();
     return isUsedGenerator && isScarce(method.body())
         ? Optional.of(clocks.get(0))
@@ -39,6 +45,7 @@ final class TimestampId {
   static boolean is(AstNode value) {
     return value.any(WallClockDetector::isClock)
         && isScarce(value)
+        // The parts of a concatenation are examined.
         && value.all(code -> code.is(Kind.BINARY, Kind.TEXT)).stream()
             .flatMap(joined -> joined.parts().stream())
             .noneMatch(

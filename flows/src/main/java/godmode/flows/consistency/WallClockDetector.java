@@ -25,7 +25,13 @@ import java.util.stream.Stream;
 /** Finds wall-clock readings that order writes or serve as identifiers. */
 @AutoService(Detector.class)
 public final class WallClockDetector extends JavaCodeDetector {
+
+  /**
+   * The names of "ids", of properties that order data ("orders"), of modification times ("stamps"),
+   * and of response types ("answers").
+   */
   static final LibraryNames NAMES = LibraryNames.of("clocks.yaml");
+
   private static final String CLOCK = "the wall clock";
   private static final String NEWER = "which of two writes is newer";
   private static final String EXPIRED = "whether the lock of another process has expired";
@@ -43,6 +49,7 @@ public final class WallClockDetector extends JavaCodeDetector {
 
   /** Whether a node compares two numbers or times. */
   private static boolean compares(AstNode code) {
+    // Two parts are the operands, or the receiver and the only argument.
     return code.is(Kind.BINARY, Kind.CALL)
         && code.parts().size() == 2
         && Set.of("<", "<=", ">", ">=", "isAfter", "isBefore", "after", "before")
@@ -65,6 +72,7 @@ public final class WallClockDetector extends JavaCodeDetector {
       }
     }
     for (PropertyAccess access : method.propertyWrites()) {
+      // Only a setter or a builder counts, which is a call.
       boolean setsIdOrOrder =
           access.at().is(Kind.CALL)
               && (NAMES.matches("ids", access.property())
@@ -94,6 +102,8 @@ public final class WallClockDetector extends JavaCodeDetector {
   private static boolean endsLease(TracedMethod method, CallSite callSite) {
     String statement =
         callSite.has(SideEffect::changesDatabase) ? method.statement(callSite).orElse("") : "";
+    // The pattern "ended" matches a condition such as "expires_at < ?". The statement or the method
+    // must also be named after a lock or a lease.
     return SqlUpdate.of(statement)
             .filter(update -> NAMES.matches("ended", update.where()))
             .isPresent()
@@ -112,6 +122,7 @@ public final class WallClockDetector extends JavaCodeDetector {
     if (timestampParameters.isEmpty() || NAMES.matches("logical", method.type().name())) {
       return Optional.empty();
     }
+    // A comparison rejects the write if it decides whether the method returns or throws.
     List<AstNode> exits = method.all(code -> code.is(Kind.RETURN, Kind.THROW));
     return method.first(
         code ->

@@ -57,6 +57,7 @@ public final class WriteConcernDetector implements Detector {
         SourceLocation at = settingCall.orElseThrow().at();
         List<ObservedValue<?>> facts =
             List.of(ObservedValue.stated(Attributes.ACKNOWLEDGED_BY, acknowledgment, at));
+        // The target "tech:mongodb" stands for whichever component runs MongoDB.
         sink.of(
                 id(),
                 new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT))

@@ -52,8 +52,15 @@ public final class WritingOperationDetector extends JavaCodeDetector {
     return Stream.empty();
   }
 
+  /**
+   * Returns the flow of an operation; empty if it writes nothing.
+   *
+   * @param trigger what starts it, such as {@code POST /orders} or {@code a clock}
+   * @param start the steps that show this start
+   */
   private static Stream<CodeFlowMatch> operation(
       TracedMethod method, String trigger, List<CodeFlowStep> start) {
+    // "Normal" effects exclude those that occur only after a failure.
     List<TracedSideEffect> writes =
         method.normalEffects(
             effect ->

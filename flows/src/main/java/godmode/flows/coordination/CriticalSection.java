@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /**
  * The work that a method does after it acquires a lock or leadership.
  *
+ * @param steps the places in the code that lead to the work
  * @param words a description of the work, as a verb and its object
  * @param event the write that the work consists of; empty if it is unknown
  */
@@ -26,7 +27,11 @@ record CriticalSection(String words, List<CodeFlowStep> steps, Optional<TracedSi
           "ProceedingJoinPoint|Callable|Supplier|Runnable|Function|.*Callback|.*Invoker");
 
   /**
-   * The section after {@code entry}: a task that was passed in, or else the first external write.
+   * Returns the section after {@code entry}: a task that was passed in, or else the first external
+   * write.
+   *
+   * @param entry the call that acquires the lock, or tests for leadership
+   * @param exit the call that releases the lock, if there is one
    */
   static Optional<CriticalSection> behind(
       TracedMethod method, CallSite entry, Optional<CallSite> exit) {

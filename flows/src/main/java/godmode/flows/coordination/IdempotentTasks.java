@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 
 /** Recognizes scheduled tasks that are safe to run on every instance. */
 final class IdempotentTasks {
+
+  /** The names of methods and values that show whether work may run on several instances. */
   private static final LibraryNames WORDS = LibraryNames.of("idempotence.yaml");
 
   private IdempotentTasks() {}
@@ -38,7 +40,9 @@ final class IdempotentTasks {
           || effect.callSite().statement().any(code -> code.calls("messageId"));
     }
     // A database write is repeatable if it deletes, checks its row count, is versioned, or inserts
-    // only what is absent.
+    // only what is absent. The row count proves nothing for an "always-one" write, such as an
+    // insert
+    // or updateById, which changes one row even when it is repeated.
     return effect.anyCallSite(site -> site.call().calls(deletingMethods))
         || (!call.calls(WORDS.pattern("always-one"))
             && effect.anyCallSite(IdempotentTasks::checksRowCount))
@@ -73,7 +77,10 @@ final class IdempotentTasks {
     SideEffect effect = traced.effect();
     List<TracedMethod> path = job.path(traced);
     List<String> methodNames = path.stream().map(method -> method.method().name()).toList();
-    // A scheduled method polls once per tick, even if it is named watch.
+    // "alive" matches heartbeats, "sessions" logins, "instance" values such as the own host name,
+    // and
+    // "own-sources" reads of a local queue or folder. A subscription ("listening") counts only in a
+    // callee, because a scheduled method polls once per tick, even if it is named watch.
     return methodNames.stream().anyMatch(name -> WORDS.matches("alive", name))
         || traced.callSite().call().calls(WORDS.pattern("alive"))
         || methodNames.stream().skip(1).anyMatch(name -> WORDS.has("listening", name))
@@ -89,6 +96,7 @@ final class IdempotentTasks {
 
   /** Whether a job generates the data that it writes, for a demo or load test. */
   private static boolean generatesItsData(TracedMethod job) {
+    // The job uses a source of random or fake data ("chance"), and reads no database.
     return job.any(code -> code.is(Kind.CALL) && WORDS.matches("chance", code.receiver().name()))
         && job.tracedEffects().stream()
             .map(TracedSideEffect::effect)

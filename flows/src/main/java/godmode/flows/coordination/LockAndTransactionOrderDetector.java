@@ -26,7 +26,9 @@ public final class LockAndTransactionOrderDetector extends JavaCodeDetector {
     Stream<DistributedLock> locks =
         method.tracedEffects().isEmpty() ? Stream.empty() : DistributedLock.in(method);
     return locks
-        // A key that merely marks something, and is not named as a lock, protects no transaction.
+        // KEY is the name of a lock that is a plain Redis key. Such a key may merely mark
+        // something, and
+        // then protects no transaction.
         .filter(lock -> !lock.name().equals(DistributedLock.KEY))
         .flatMap(this::lockedWrite)
         .limit(1);
@@ -38,6 +40,8 @@ public final class LockAndTransactionOrderDetector extends JavaCodeDetector {
     Optional<CallSite> released = lock.released();
     Optional<TracedSideEffect> write =
         method
+            // An inline write runs in the method's own thread. first() is the method's own call
+            // that leads to it.
             .tracedEffects(effect -> effect.effect().changesDatabase() && effect.isInline())
             .filter(effect -> method.isBefore(lock.taken(), effect.first()))
             .findFirst();

@@ -49,6 +49,10 @@ final class QuartzJobs {
   /** By the name of a job: the method that schedules it when the program starts. */
   private final Map<String, TracedMethod> startersByJob = new HashMap<>();
 
+  /**
+   * The setting that makes the instances share a job store, so that only one runs each job; empty
+   * if none does.
+   */
   private final Optional<Guard> clusteredStore;
 
   QuartzJobs(ParsedRepository repository) {
@@ -61,6 +65,7 @@ final class QuartzJobs {
         .forEach(this::recordJobsScheduledAtStart);
     this.clusteredStore =
         quartzUsers.stream()
+            // Files are searched only if some class uses Quartz.
             .findAny()
             .flatMap(unused -> clusteringLocation(repository, quartzUsers))
             .map(at -> new Guard("the clustered job store of Quartz", at));

@@ -46,7 +46,10 @@ final class RedisLockKeys {
 
   /** Whether a call acquires a lock, directly or through a method that only sets the key. */
   static boolean takes(TracedMethod method, CallSite callSite) {
-    // A method named like the command sets whatever key its caller passes.
+    // The result must decide something (USED), as that of an attempt to lock does. A method named
+    // like the command sets whatever key its caller passes. The third test is a cheap filter for
+    // the
+    // last one: the call sets the key, or runs code of the repository, which may do so.
     return callSite.is(CallSite.Context.USED)
         && !SET_IF_ABSENT_METHODS.contains(method.method().name())
         && (sets(method, callSite) || !callSite.targets().isEmpty())
@@ -75,8 +78,10 @@ final class RedisLockKeys {
   /** Whether a call sets a key only if it is absent. */
   static boolean sets(TracedMethod method, CallSite callSite) {
     AstNode call = callSite.call();
+    // A plain SET, or a script, sets only absent keys if it is given an option such as NX.
     boolean needsOption = call.calls("set") || call.calls(SCRIPT_METHODS);
     return (needsOption || call.calls(SET_IF_ABSENT_METHODS))
+        // The receiver must be a Redis client, because maps have methods of the same names.
         && DistributedLock.WORDS.matches("redis", callSite.on())
         && (!needsOption
             || call.arguments().stream().anyMatch(argument -> isIfAbsentOption(method, argument)));
@@ -166,6 +171,7 @@ final class RedisLockKeys {
     return method
         .callSites(
             callSite ->
+                // The result of an attempt to lock decides something.
                 callSite.is(CallSite.Context.USED)
                     && (callSite.call().calls(SET_IF_ABSENT_METHODS)
                         || callSite.call().calls("set")))
@@ -184,6 +190,8 @@ final class RedisLockKeys {
         || !(isLock(settingMethod.name()) || mentionsLock(setCall.statement()))) {
       return false;
     }
+    // A field is the same key in both methods. A string is too, while variables of one name are
+    // only trusted in two methods that are named after a lock.
     return settingMethod.type().field(key.name()).isPresent()
         ? settingMethod
             .values()

@@ -51,6 +51,8 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
         ScheduledTasks.of(repository).starts().stream()
             .filter(
                 registration ->
+                    // Only a task that is scheduled at startup, by an object that is really
+                    // created, runs on every instance.
                     QuartzJobs.isAtStart(registration.method())
                         && isInstantiated(Program.of(repository), registration.type()))
             .flatMap(
@@ -68,17 +70,20 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
     SourceLocation at = registration.call().at();
     Stream<TracedSideEffect> inline =
         method.tracedEffects(
+            // A path of one method means that the effect is written in the task's lambda itself.
             effect -> effect.path().size() == 1 && registration.repeats(effect.first()));
     return Stream.concat(
-        work(method, inline, at, Optional.empty()),
+        work(method, inline, at, /* clusteredStore= */ Optional.empty()),
         registration.tasks().stream()
-            .flatMap(task -> work(method.other(task), at, Optional.empty())));
+            .flatMap(task -> work(method.other(task), at, /* clusteredStore= */ Optional.empty())));
   }
 
   private static Stream<CodeFlowMatch> find(TracedMethod method, QuartzJobs quartz) {
     Optional<AnnotationUse> schedule = scheduleAnnotation(method);
     if (schedule.isPresent()) {
-      // Quarkus runs its own schedules by Quartz, where that is there.
+      // Quarkus runs its own schedules through Quartz if that is present, so the clustered job
+      // store
+      // guards them too.
       return work(
           method, schedule.get().at(), quartz.store().filter(unused -> isOfQuarkus(method.type())));
     }
@@ -87,6 +92,8 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
       return Stream.empty();
     }
     SourceLocation at = method.method().at();
+    // A generic Quartz job calls by reflection whatever method a table row names, so its effects
+    // are unknown.
     Optional<CodeFlowStep> reflectiveCall = reflectiveCalls(method, MAX_CALL_DEPTH).findFirst();
     if (reflectiveCall.isEmpty()) {
       return work(method, at, quartz.store());
@@ -112,6 +119,7 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
         .or(() -> timer.filter(use -> FrameworkAnnotations.hasValue(use, "persistent", "false")))
         .filter(
             use ->
+                // Spring runs no schedules without @EnableScheduling.
                 method.program().disabledCode().schedules(type)
                     && isInstantiated(method.program(), type))
         .filter(
@@ -125,6 +133,7 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
   /** Whether a container makes such an object, or one that inherits its schedules. */
   private static boolean isInstantiated(Program program, JavaType type) {
     return FrameworkAnnotations.isBean(program, type)
+        // Quarkus makes a bean of any class with a scheduled method.
         || isOfQuarkus(type)
         || program.subtypes(type).stream()
             .anyMatch(subtype -> FrameworkAnnotations.isBean(program, subtype));

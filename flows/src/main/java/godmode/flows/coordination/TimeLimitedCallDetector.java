@@ -29,7 +29,13 @@ public final class TimeLimitedCallDetector extends JavaCodeDetector {
     super("java-waits");
   }
 
-  /** A limit around those effects of a method that match a predicate. */
+  /**
+   * A limit around some effects of a method.
+   *
+   * @param kind LEASED_CALL for the lease of a lock, or NESTED_WAIT for a caller's deadline
+   * @param start the step that sets the limit
+   * @param covers selects the effects that run under it
+   */
   private record Limit(
       CodeFlowKind kind,
       CodeFlowStep start,
@@ -45,6 +51,8 @@ public final class TimeLimitedCallDetector extends JavaCodeDetector {
         method.method().annotations().stream().flatMap(use -> limit(method, use).stream());
     Stream<Limit> leaseLimits =
         DistributedLock.in(method)
+            // A marker is a key that nothing releases, and that only marks work as done until it
+            // expires. Its time is no limit for the work.
             .filter(lock -> !lock.isMarker())
             .flatMap(lock -> limit(lock).stream());
     return Stream.concat(annotatedLimits, leaseLimits.limit(1))
@@ -100,6 +108,8 @@ public final class TimeLimitedCallDetector extends JavaCodeDetector {
     TracedMethod method = lock.in();
     Predicate<TracedSideEffect> isUnderLock =
         effect ->
+            // An inline effect runs in the method's own thread. first() is the method's own call
+            // that leads to it.
             effect.isInline()
                 && method.isBefore(lock.taken(), effect.first())
                 && lock.released()
@@ -117,6 +127,8 @@ public final class TimeLimitedCallDetector extends JavaCodeDetector {
     flow.fact(isLease ? Attributes.LEASE_TIME : Attributes.CALLER_TIMEOUT, limit.time().duration());
     flow.steps(limit.time().from()).steps(call.steps());
     Optional<Timeout> timeout = Timeout.of(method, call);
+    // A call without any timeout can outlast the lease, and so lose the lock. Under a deadline,
+    // only a known duration is compared.
     if (isLease && timeout.equals(Optional.of(Timeout.NONE))) {
       return Optional.of(flow.fact(Attributes.RESPONSE_TIMEOUT, ResponseTimeout.NONE));
     }
