@@ -27,7 +27,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds related changes across several services, and the compensation for the first of them. */
+/**
+ * Finds related changes across several services, and the compensation for the first of them.
+ *
+ * <p>A traced effect is a write or request that a method makes, directly or through other methods.
+ * Its {@code first()} is the call in the method itself, its {@code callSite()} the call that
+ * finally has the effect, and its {@code last()} the method that contains that call.
+ */
 @AutoService(Detector.class)
 public final class SagaDetector extends JavaCodeDetector {
 
@@ -49,7 +55,8 @@ public final class SagaDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     Method declaration = method.method();
-    // Helpers, constructors, start-up code and compensations are no business operations.
+    // A saga has at least two steps. Static helpers, constructors (named "new"), start-up code and
+    // compensations are no business operations.
     if (method.tracedEffects().size() < 2
         || declaration.isStatic()
         || declaration.name().equals("new")
@@ -61,6 +68,8 @@ public final class SagaDetector extends JavaCodeDetector {
     Optional<TracedSideEffect> first =
         steps.stream()
             .filter(
+                // The first step must change another service, because a local transaction cannot
+                // roll that back.
                 effect ->
                     effect.effect().changesRemote() && !ReadOnlyRequests.isReadOnly(method, effect))
             // An uploaded object that nothing refers to is harmless garbage.
@@ -85,12 +94,17 @@ public final class SagaDetector extends JavaCodeDetector {
             .noneMatch(declared -> WORDS.matches("telling", declared.type().name()))
         && !WORDS.matches("passing", effect.effect().target())
         && !WORDS.matches("lapsing", words(effect))
+        // A class that holds the process's own address calls itself, not another service.
         && !sender.any(code -> code.is(Kind.TEXT) && WORDS.matches("self", code.text()))
+        // The failure of an asynchronous call reaches the operation only if it waits for the
+        // result.
         && (!effect.async() || isAwaited(method, effect.first().call()))
+        // A call in a branch that ends by throwing is not on the success path.
         && method.callChain(effect).stream()
             .noneMatch(call -> CallBranches.beforeFailure(call.in().method(), call.callSite()));
   }
 
+  /** Whether a call is in a catch or finally block, or in a similar handler of a failure. */
   private static boolean isAfterFailure(CallSite site) {
     return site.is(CallSite.Context.HANDLER) || site.is(CallSite.Context.FINALLY);
   }
@@ -114,6 +128,7 @@ public final class SagaDetector extends JavaCodeDetector {
                     && WORDS.matches("keeping", words(later)));
     return method.isBefore(first.first(), later.first())
         && !isRepeatable
+        // The same call in a second place repeats the step instead of adding one.
         && !first.first().call().isEquivalent(later.first().call())
         && !CallBranches.areExclusive(method.method(), first.first(), later.first())
         && !ReadOnlyRequests.isReadOnly(method, later)
@@ -130,7 +145,10 @@ public final class SagaDetector extends JavaCodeDetector {
     AstNode call = effect.callSite().call();
     Stream<AstNode> ownTryBlocks =
         sender.body().enclosingTryBlocks(call).stream()
+            // The path has more than one method if the sender is not the operation itself, whose
+            // own try block does not make a step optional.
             .filter(tryBlock -> effect.path().size() > 1);
+    // A helper runs the request if it is given a lambda that contains the call.
     Stream<AstNode> helperTryBlocks =
         sender
             .callSites(
@@ -139,7 +157,10 @@ public final class SagaDetector extends JavaCodeDetector {
             .flatMap(helper -> helper.body().all(Kind.TRY).stream());
     return effect.effect().changesRemote()
         && Stream.concat(ownTryBlocks, helperTryBlocks)
-            .anyMatch(tryBlock -> SwallowedExceptions.handler(tryBlock, code -> false).isPresent());
+            .anyMatch(
+                tryBlock ->
+                    SwallowedExceptions.handler(tryBlock, /* allowed= */ statement -> false)
+                        .isPresent());
   }
 
   /**
@@ -148,7 +169,10 @@ public final class SagaDetector extends JavaCodeDetector {
    */
   private static boolean isReportedInCallee(List<TracedSideEffect> steps, TracedSideEffect first) {
     return steps.stream()
+        // The other step lies behind the same call of this method.
         .filter(other -> other.first().equals(first.first()) && !other.equals(first))
+        // That call must lead into another method instead of being the effect, and the two steps
+        // must be able to run together.
         .anyMatch(other -> !first.callSite().equals(first.first()) && !areApart(first, other));
   }
 
@@ -165,6 +189,10 @@ public final class SagaDetector extends JavaCodeDetector {
                     other.callSites().get(i)));
   }
 
+  /**
+   * Describes the saga. A coordinating framework compensates the first step, or else a request or
+   * message that is sent after a failure.
+   */
   private static CodeFlowMatch flow(
       TracedMethod method, TracedSideEffect first, TracedSideEffect later) {
     Stream<String> compensations =

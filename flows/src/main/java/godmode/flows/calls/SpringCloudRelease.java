@@ -24,6 +24,11 @@ enum SpringCloudRelease {
   private static final Pattern FEIGN = Pattern.compile(".*:spring-cloud-starter-openfeign");
 
   private final String versionPattern;
+
+  /**
+   * The key of the setting that puts circuit breakers around Feign clients; empty if they are on by
+   * default.
+   */
   private final String breakerSetting;
 
   SpringCloudRelease(String versions, String breakerSetting) {
@@ -59,6 +64,8 @@ enum SpringCloudRelease {
         .or(
             () ->
                 Optional.of(boot(module))
+                    // A version that does not start with a digit is missing or an unresolved
+                    // property.
                     .filter(bootVersion -> bootVersion.matches("\\d.*"))
                     .map(bootVersion -> bootVersion.matches("1\\..*|2\\.[0-3]\\..*")));
   }
@@ -68,6 +75,7 @@ enum SpringCloudRelease {
     return module
         .dependency(OLD_FEIGN)
         .flatMap(Dependency::version)
+        // A version that does not start with a digit is an unresolved property.
         .filter(version -> version.matches("\\d.*"))
         .orElseGet(() -> version(module, ".*cloud:spring-cloud-(dependencies|starter-parent)"))
         // The releases Angel and Brixton have the library versions 1.0 and 1.1.

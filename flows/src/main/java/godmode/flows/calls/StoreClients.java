@@ -10,18 +10,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Recognizes calls on the clients of stores and servers that {@code effects.yaml} leaves open. */
+/**
+ * Recognizes calls on the clients of stores and servers that {@code effects.yaml} leaves open.
+ * {@code call.on()} is the simple name of the type that a call is made on.
+ */
 final class StoreClients {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
+
+  /** The name of each key-value store, by the package of its client library. */
   private static final Map<String, String> KEY_VALUE_PRODUCTS =
       LibraryNames.of("stores.yaml").table("keyed");
 
-  /** What a call reaches. */
+  /**
+   * What a call reaches.
+   *
+   * @param product the name of the product in lower case, such as {@code redis}
+   */
   record Reached(UsedTarget.Kind kind, String product) {}
 
   private StoreClients() {}
 
   static Optional<Reached> reachedBy(TracedMethod method, CallSite call) {
+    // Other call sites, such as a constructor, send no request.
     if (!call.call().is(AstNode.Kind.CALL)) {
       return Optional.empty();
     }
@@ -36,12 +46,16 @@ final class StoreClients {
 
   /** The product whose SDK sends the request of a call. */
   static Optional<String> server(TracedMethod method, CallSite call) {
+    // "sdk-types" matches the clients of SDKs, and "sdk-local-methods" their methods that send
+    // nothing, such as close().
     return NAMES.matches("sdk-types", call.on()) && !endsWith(method, call, "sdk-local-methods")
         ? product(call, NAMES.table("sdks"))
         : Optional.empty();
   }
 
   private static Optional<String> keyValueStore(TracedMethod method, CallSite call) {
+    // "connections" matches types such as RedisTemplate, and "local-methods" their methods that
+    // send nothing, such as opsForValue().
     return NAMES.matches("connections", call.on()) && !endsWith(method, call, "local-methods")
         ? product(call, KEY_VALUE_PRODUCTS)
         : Optional.empty();

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /** Decides which kind of store a repository or a client of one module reaches. */
 final class StoreTargets {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
+
+  /** Stands for an SQL database whose product the code does not show. */
   private static final String SQL = "sql";
 
   /** For each SQL database, the pattern of its driver's dependency. */
@@ -36,6 +38,8 @@ final class StoreTargets {
     // as MongoRepository.
     String typeNames =
         Stream.concat(
+                // method.receiver() is empty if the repository does not declare the type, which is
+                // then a library's.
                 call.receiver().filter(unused -> method.receiver(call).isEmpty()).stream(),
                 method.receiver(call).stream()
                     .flatMap(receiverType -> method.program().supertypeRefs(receiverType).stream()))
@@ -48,7 +52,13 @@ final class StoreTargets {
         .orElse(SQL);
   }
 
-  /** SQL goes to the database of a module; if it has several kinds, to that of its driver. */
+  /**
+   * Returns the name of the store that a call reaches, such as {@code technology:redis}. SQL goes
+   * to the module's database, whatever its product. If the module also uses a database without SQL,
+   * its only SQL driver tells the two apart.
+   *
+   * @param product the product's name, {@link #SQL}, or {@code database} if nothing is known
+   */
   static String target(TracedMethod method, String product) {
     // A repository that names no product is kept in Redis if that is the only Spring Data module.
     if (product.equals("database")

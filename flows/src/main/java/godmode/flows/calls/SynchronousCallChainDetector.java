@@ -32,7 +32,12 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
     super("java-awaited-calls");
   }
 
-  /** A synchronous call chain and the hosts that it calls. */
+  /**
+   * A synchronous call chain.
+   *
+   * @param hosts the called hosts in the order of the calls; an unknown host is the empty string
+   * @param steps the places in the code that the request passes, for the report
+   */
   private record CallChain(List<String> hosts, List<CodeFlowStep> steps) {
     static final CallChain NONE = new CallChain(List.of(), List.of());
     static final Comparator<CallChain> BY_LENGTH =
@@ -42,18 +47,22 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
   /**
    * A call that a request waits for.
    *
-   * @param host empty if it is not known
+   * @param host the called host; empty if it is not known
    * @param protection what stops the call if the service does not respond; empty if that is unknown
+   * @param chain the longest chain of calls that starts with this one
    */
   private record Awaited(
       RemoteCall call, String host, Optional<CallProtection> protection, CallChain chain) {
 
     /** Whether no circuit breaker protects the call. */
-    boolean isOpen() {
+    boolean isUnprotected() {
       return protection.equals(Optional.of(CallProtection.NOTHING));
     }
 
-    /** The type that makes the call, or is it. */
+    /**
+     * Returns the name of the client: the interface that a framework such as Feign implements, or
+     * else the class that makes the call.
+     */
     String client() {
       return call.declared().orElse(call.in().type()).name();
     }
@@ -63,25 +72,27 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
      */
     Awaited or(Awaited other) {
       boolean prefersOther =
-          isOpen() == other.isOpen()
+          isUnprotected() == other.isUnprotected()
               ? CallChain.BY_LENGTH.compare(other.chain, chain) > 0
-              : isOpen();
+              : isUnprotected();
       return prefersOther ? other : this;
     }
   }
 
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
-    Map<Method, CallChain> chains = new HashMap<>();
+    Map<Method, CallChain> chainsByMethod = new HashMap<>();
     CircuitBreakers breakers = new CircuitBreakers(repository);
     Map<String, Map<String, Awaited>> callsByClientAndHost = new LinkedHashMap<>();
     for (TracedMethod method : TracedMethod.all(repository).toList()) {
+      // Only a method that a synchronous request starts has a caller waiting for it.
       Optional<CodeFlowStep> start = HttpEndpoints.start(method);
       for (TracedSideEffect effect :
           start.isPresent() ? awaited(method) : List.<TracedSideEffect>of()) {
         RemoteCall call = RemoteCall.of(method, effect);
         String host = call.host().orElse("");
-        CallChain chain = chain(start.orElseThrow(), method, effect, chains, 1);
+        CallChain chain =
+            chain(start.orElseThrow(), method, effect, chainsByMethod, /* depth= */ 1);
         Awaited awaitedCall = new Awaited(call, host, breakers.on(method, effect), chain);
         callsByClientAndHost
             .computeIfAbsent(
@@ -96,6 +107,7 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
   /** The remote calls whose responses a method waits for. */
   static List<TracedSideEffect> awaited(TracedMethod method) {
     return method.normalEffects(effect -> effect.is(SideEffect.Kind.REMOTE_CALL)).stream()
+        // A call that may run on another thread does not block the request.
         .filter(TracedSideEffect::isInline)
         .toList();
   }
@@ -130,6 +142,7 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
       chain =
           awaited(answering).stream()
               .map(effect -> chain(start, answering, effect, chainsByMethod, depth))
+              // A chain cannot be continued through a call whose host is unknown.
               .filter(candidate -> !candidate.hosts().get(0).isEmpty())
               .max(CallChain.BY_LENGTH)
               .orElse(CallChain.NONE);
@@ -140,7 +153,7 @@ public final class SynchronousCallChainDetector extends JavaCodeDetector {
 
   /** Reports each client once, with its unprotected calls if there are any. */
   private static CodeFlowMatch flow(List<Awaited> calls) {
-    List<Awaited> unprotected = calls.stream().filter(Awaited::isOpen).toList();
+    List<Awaited> unprotected = calls.stream().filter(Awaited::isUnprotected).toList();
     List<Awaited> reported = unprotected.isEmpty() ? calls : unprotected;
     List<Awaited> withHost = reported.stream().filter(call -> !call.host().isEmpty()).toList();
     Awaited first =

@@ -15,10 +15,15 @@ import java.util.stream.Stream;
 /**
  * The response timeout of a client.
  *
- * @param time if it is known
+ * @param source what limits the wait: nothing, an explicit setting, or the default of a library
+ * @param time the duration, with the places in the code that set it; empty if it is not known
  */
 public record Timeout(ResponseTimeout source, Optional<ConfiguredValues.Time> time) {
+
+  /** The client waits indefinitely. */
   public static final Timeout NONE = of(ResponseTimeout.NONE);
+
+  /** The code or the configuration sets a limit whose duration is not known. */
   static final Timeout SET = of(ResponseTimeout.SET);
 
   /** A timeout whose duration is not compared with others. */
@@ -63,11 +68,13 @@ public record Timeout(ResponseTimeout source, Optional<ConfiguredValues.Time> ti
   public static Optional<Timeout> of(TracedMethod from, TracedSideEffect effect) {
     RemoteCall call = RemoteCall.of(from, effect);
     JavaType caller = call.in().type();
+    // A reactive chain can have its own limit, as in block(time) or timeout(time).
     Optional<AstNode> timeLimitCall = call.site().statement().first(RemoteCall::isEnding);
     if (timeLimitCall.isPresent()) {
       return Optional.of(
           set(ConfiguredValues.of(from.repository()).time(caller, timeLimitCall.get().last())));
     }
+    // The call is made on an interface that a framework implements. Only Feign's timeouts are read.
     if (call.declared().isPresent()) {
       return call.declared()
           .filter(client -> client.has("FeignClient"))
@@ -80,9 +87,13 @@ public record Timeout(ResponseTimeout source, Optional<ConfiguredValues.Time> ti
     return candidates.size() == 1 ? candidates.get(0) : Optional.empty();
   }
 
-  private static List<Optional<Timeout>> ofClients(List<JavaType> makers, RemoteCall call) {
+  /**
+   * Returns the distinct timeouts of the clients that these types create, as far as their type fits
+   * the receiver of the call. An empty element is an unknown timeout.
+   */
+  private static List<Optional<Timeout>> ofClients(List<JavaType> creatingTypes, RemoteCall call) {
     String receiverType = call.site().receiver().map(TypeReference::text).orElse("");
-    return makers.stream()
+    return creatingTypes.stream()
         .flatMap(type -> ConstructedClient.in(call.in().repository(), type).stream())
         .filter(client -> client.fits(receiverType))
         .map(ClientTimeoutResolver::of)

@@ -17,7 +17,13 @@ import godmode.formats.properties.Property;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides which work of one application needs the server that issues its tokens. */
+/**
+ * Decides which work of one application needs the server that issues its tokens.
+ *
+ * <p>A need of the type {@code WAITS} means that the work fails without the server, and {@code
+ * UNKNOWN} that it may fail. The basis {@code TOKENS} marks a need only for new tokens, and {@code
+ * FILES} an ordinary one that the code or settings show.
+ */
 final class TokenNeeds {
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
   private static final String ANY_AUTH_SERVER =
@@ -25,6 +31,7 @@ final class TokenNeeds {
 
   private static final String FOR_NEW_TOKENS = "needs it for new tokens, and to check them";
 
+  /** The application's Spring Security rules, which say which requests need a token. */
   private final AccessRules rules;
 
   /**
@@ -36,6 +43,7 @@ final class TokenNeeds {
   /** Whether the application gets tokens of its own, with client credentials, for its calls. */
   private final boolean hasOwnToken;
 
+  /** The id of the module that issues the tokens, or {@link #ANY_AUTH_SERVER} if none is known. */
   private final String server;
 
   private TokenNeeds(TracedMethod method, List<String> settings, String server) {
@@ -55,6 +63,8 @@ final class TokenNeeds {
     List<Property> tokenSettings = settings(repository, folder);
     List<String> settings =
         tokenSettings.stream().map(it -> it.key() + "=" + it.value().written()).toList();
+    // Without token settings or a library that checks tokens, it uses no such server. A gateway is
+    // handled by ofGateway().
     return (settings.isEmpty() && !method.dependsOn(NAMES.pattern("token-libraries")))
             || method.dependsOn(NAMES.pattern("gateways"))
         ? Optional.empty()
@@ -73,9 +83,9 @@ final class TokenNeeds {
         : Optional.of(
             new Wiring.Need(
                 gateway.id(),
-                "",
+                /* route= */ "",
                 server(repository, gateway.folder(), tokenSettings),
-                "",
+                /* targetRoute= */ "",
                 EdgeType.UNKNOWN,
                 "it " + FOR_NEW_TOKENS,
                 Wiring.Basis.TOKENS));
@@ -109,12 +119,18 @@ final class TokenNeeds {
     return settings.stream().anyMatch(setting -> NAMES.matches(listName, setting));
   }
 
-  /** The need of one entry, which makes these calls; empty if it has none. */
+  /**
+   * Returns the need of one entry point, such as a request handler or a listener; empty if it has
+   * none.
+   *
+   * @param uses what the entry point calls outside the process
+   */
   Optional<Wiring.Need> of(EntryMethod entry, List<UsedTarget> uses) {
     AccessRules.Access access =
         HttpEndpoints.of(entry.method().repository())
             .pattern(entry.method())
             .map(rules::of)
+            // An entry point that is no HTTP handler receives no token.
             .orElse(AccessRules.Access.OPEN);
     if (access == AccessRules.Access.PROTECTED && asksEachTime) {
       return need(entry, EdgeType.WAITS, "has it check the token of each request");
@@ -125,11 +141,12 @@ final class TokenNeeds {
               entry.owner(),
               entry.function(),
               server,
-              "",
+              /* targetRoute= */ "",
               EdgeType.UNKNOWN,
               entry.function() + " " + FOR_NEW_TOKENS,
               asksEachTime ? Wiring.Basis.FILES : Wiring.Basis.TOKENS));
     }
+    // An open entry point still needs a token of its own for the HTTP requests that it sends.
     return uses.stream()
             .filter(used -> used.kind() == UsedTarget.Kind.SERVICE)
             .anyMatch(used -> hasOwnToken && used.request().isPresent())
@@ -140,6 +157,11 @@ final class TokenNeeds {
   private Optional<Wiring.Need> need(EntryMethod entry, EdgeType type, String action) {
     return Optional.of(
         new Wiring.Need(
-            entry.owner(), entry.function(), server, "", type, entry.function() + " " + action));
+            entry.owner(),
+            entry.function(),
+            server,
+            /* targetRoute= */ "",
+            type,
+            entry.function() + " " + action));
   }
 }

@@ -11,6 +11,12 @@ import java.util.Optional;
 
 /** Decides whether a call that leads to no known code may still reach another process. */
 final class UnfollowedCalls {
+
+  /**
+   * Patterns for names. "remote-types" matches types that may reach another process, such as {@code
+   * OrderClient}; "local-types" the exceptions, such as mappers; and "local-methods" the methods
+   * that send nothing.
+   */
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
 
   private UnfollowedCalls() {}
@@ -18,6 +24,8 @@ final class UnfollowedCalls {
   /** Only a call on a collaborator counts: a field that holds a client, or code that has one. */
   static boolean mayLeaveProcess(TracedMethod method, CallSite call) {
     String receiverName = call.call().is(AstNode.Kind.CALL) ? call.call().receiver().name() : "";
+    // The receiver must be a field of a known type that no local variable or parameter hides.
+    // call.on() is the simple name of that type.
     if (receiverName.isEmpty()
         || call.receiver().isEmpty()
         || method.isVariable(receiverName)
@@ -28,6 +36,7 @@ final class UnfollowedCalls {
     }
     UnparsedTypes types = UnparsedTypes.of(method.repository());
     Optional<JavaType> repositoryType = types.resolve(call.receiver().get());
+    // Only the name is known of a library's type.
     if (repositoryType.isEmpty()) {
       return NAMES.matches("remote-types", call.on());
     }
@@ -40,6 +49,8 @@ final class UnfollowedCalls {
     // A method that is not declared is generated, or inherited from a library.
     return calledMethods.isEmpty()
         ? !type.supertypes().isEmpty() && NAMES.matches("remote-types", type.name())
+        // An abstract method may be implemented by anything, and a class with a client in a field
+        // may use it.
         : calledMethods.stream().anyMatch(it -> !it.hasBody()) || hasCollaborator(type);
   }
 

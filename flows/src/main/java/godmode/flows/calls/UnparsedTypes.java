@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads on demand the types whose files hold no keyword of the scan. They stay outside the {@link
- * Program}, so no rule sees them.
+ * Parses on demand the Java types that the first scan of the repository skipped, because their
+ * files hold no keyword of interest. They stay outside the {@link Program}, so no rule sees them.
  */
 final class UnparsedTypes {
   private final ParsedRepository repository;

@@ -9,10 +9,14 @@ import java.util.Optional;
 /**
  * Something outside the process that a method uses, directly or through other methods.
  *
- * @param target as a {@link Wiring.Need} names it; empty for a service whose address is unknown
- * @param detail the route that is called, or the outbox that is accessed; empty if neither
+ * @param target the id of a module, a host, or a product such as {@code technology:redis}; empty
+ *     for a service whose address is unknown
+ * @param detail the route that is called, or the outbox table that is accessed; empty if neither
  * @param request what an HTTP call sends
- * @param user the method that makes the call
+ * @param writes whether the call changes something at the target
+ * @param outcome what a failure of the target does to the method, after the error handling on the
+ *     way
+ * @param user the name of the method that makes the call
  * @param isConditional whether the method can succeed without it
  */
 record UsedTarget(
@@ -50,6 +54,7 @@ record UsedTarget(
     /** Its word in the table of outages in {@code needs.yaml}. */
     final String word;
 
+    /** What a method does with such a target, as it appears in {@link UsedTarget#because}. */
     private final String verb;
 
     Kind(String word, String verb) {
@@ -58,6 +63,9 @@ record UsedTarget(
     }
   }
 
+  /**
+   * Returns what happens to the method's work if the target is down. With {@code WAITS}, it fails.
+   */
   EdgeType type() {
     return outcome.type();
   }
@@ -85,6 +93,8 @@ record UsedTarget(
     if (harmOrder == 0 && type() == EdgeType.WAITS && isConditional != other.isConditional) {
       return isConditional ? other : this;
     }
+    // If both are equally harmful, a failure that becomes an empty result gives way to the other
+    // use.
     return harmOrder > 0 || (harmOrder == 0 && outcome == UseOutcome.EMPTY) ? other : this;
   }
 

@@ -26,9 +26,13 @@ import java.util.stream.Stream;
 
 /** Sums up what each method uses outside one application. Every method is visited once. */
 final class UsedTargets {
+
+  /** The prefix of a target that is known only by its product, as in {@code technology:redis}. */
   static final String TECHNOLOGY = "technology:";
 
   private static final LibraryNames NAMES = LibraryNames.of("needs.yaml");
+
+  /** The names of the annotations that cache the result of a method, such as {@code Cacheable}. */
   private static final Set<String> CACHING = LibraryNames.of("clients.yaml").all("caching");
 
   /** Calls that are nested more deeply are not followed. */
@@ -37,9 +41,19 @@ final class UsedTargets {
   private final ParsedRepository repository;
   private final Map<JavaType.Method, List<UsedTarget>> usesByMethod = new HashMap<>();
 
+  /**
+   * Caches, for each use, the same use with the target that it has in each environment. {@code
+   * Environment.DEFAULT} stands for the application's own configuration.
+   */
   private final Map<UsedTarget, Map<Environment, UsedTarget>> addressedByUse = new HashMap<>();
+
+  /** The folders of the application's module and of its libraries. */
   private final Set<String> visibleFolders;
+
+  /** Resolves the addresses of requests with the settings of each environment. */
   private final RequestTargets requests;
+
+  /** Finds the code that a framework runs around or behind a call, such as aspects and filters. */
   private final FrameworkCallbacks callbacks;
 
   /** For the application in a folder. */
@@ -52,7 +66,7 @@ final class UsedTargets {
 
   /** What a method uses when a framework calls it, in the default configuration. */
   List<UsedTarget> of(TracedMethod method) {
-    return throughProxy(method, 0).stream()
+    return throughProxy(method, /* depth= */ 0).stream()
         .map(used -> addressed(used).getOrDefault(Environment.DEFAULT, used))
         .toList();
   }
@@ -70,7 +84,7 @@ final class UsedTargets {
   /** The calls of a method to which a deployment gives another address. */
   Map<Environment, List<UsedTarget>> overrides(TracedMethod method) {
     Map<Environment, List<UsedTarget>> overridesByEnvironment = new TreeMap<>();
-    for (UsedTarget used : throughProxy(method, 0)) {
+    for (UsedTarget used : throughProxy(method, /* depth= */ 0)) {
       Map<Environment, UsedTarget> useByEnvironment = addressed(used);
       useByEnvironment.forEach(
           (environment, environmentUse) -> {
@@ -109,9 +123,9 @@ final class UsedTargets {
     return new UsedTarget(
         UsedTarget.Kind.KEY_VALUE,
         TECHNOLOGY + "redis",
-        "",
-        Optional.empty(),
-        false,
+        /* detail= */ "",
+        /* request= */ Optional.empty(),
+        /* writes= */ false,
         UseOutcome.PERHAPS_CACHE,
         method.name(),
         use.at());
@@ -178,10 +192,12 @@ final class UsedTargets {
   }
 
   private List<UsedTarget> usesBehind(TracedMethod method, CallSite call, int depth) {
+    // A call of a known library method, such as a query or a send, has an effect of its own.
     if (call.effect().isPresent()) {
       return byEffect(method, call, call.effect().get()).stream().toList();
     }
     List<TracedMethod> targets = targets(method, call);
+    // The repository has no code for the called method, so only the type of the receiver can tell.
     if (targets.isEmpty()) {
       return StoreClients.reachedBy(method, call)
           .map(it -> use(it.kind(), StoreTargets.target(method, it.product()), "", method, call))
@@ -207,6 +223,8 @@ final class UsedTargets {
         .filter(
             implementation ->
                 visibleFolders.contains(implementation.type().folder())
+                    // Only the code of another application is ruled out. Any library may be on the
+                    // class path.
                     || !Modules.of(repository).isStartable(implementation.type().folder()))
         .toList();
   }
@@ -228,6 +246,7 @@ final class UsedTargets {
               method,
               call));
     }
+    // declared() is the interface of the call if a framework such as Feign turns it into requests.
     RemoteCall remote = new RemoteCall(method, call);
     return Optional.of(
         remote.declared().isPresent()
@@ -236,6 +255,7 @@ final class UsedTargets {
   }
 
   private Optional<UsedTarget> byEffect(TracedMethod method, CallSite call, SideEffect effect) {
+    // The technology "database" names no product, so the type of the repository has to show it.
     String product =
         StoreTargets.target(
             method,
@@ -257,6 +277,8 @@ final class UsedTargets {
       }
       case PUBLISH -> {
         UsedTarget sendUse = use(UsedTarget.Kind.BROKER, product, "", method, call);
+        // Some clients throw if the broker is down. Others buffer the message, so only a caller
+        // that waits for the result, as with get(), notices.
         boolean seesFailure =
             NAMES.has("throwing-brokers", effect.technology())
                 || method.body().chainFrom(call.call()).calls(NAMES.all("awaiting"));
@@ -288,8 +310,11 @@ final class UsedTargets {
             feignOutcome(call),
             call.in().name(),
             call.site().call().at());
+    // The annotations of a client interface, such as a fallback, can soften a failure.
     return call.declaredMethod()
-        .map(it -> used.atMost(new FailureHandling(it, used.kind()).byProxy(false)))
+        .map(
+            it ->
+                used.atMost(new FailureHandling(it, used.kind()).byProxy(/* storesData= */ false)))
         .orElse(used);
   }
 
@@ -304,6 +329,8 @@ final class UsedTargets {
     return new FailureHandling(call.in(), UsedTarget.Kind.SERVICE)
         .byFallback(
             call.implementations()
+                // A controller may implement the same interface, but it is the server and not the
+                // fallback.
                 .filter(method -> !HttpEndpoints.isServing(method.type()))
                 .map(TracedMethod::body)
                 .toList());
@@ -334,6 +361,10 @@ final class UsedTargets {
                 .isPresent());
   }
 
+  /**
+   * Returns a use without an HTTP request, whose failure the method does not handle yet. The detail
+   * is the outbox table, or empty.
+   */
   private static UsedTarget use(
       UsedTarget.Kind kind, String target, String detail, TracedMethod method, CallSite call) {
     return new UsedTarget(

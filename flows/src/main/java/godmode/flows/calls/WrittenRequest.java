@@ -40,6 +40,7 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
 
   /** The request of a call; empty if that uses another protocol. */
   static Optional<WrittenRequest> of(RemoteCall call) {
+    // The call is made on an interface whose annotations describe the request, as with Feign.
     if (call.declared().isPresent()) {
       return Optional.of(declared(call, call.declared().get()));
     }
@@ -76,13 +77,16 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
                           .any(
                               code ->
                                   code.is(AstNode.Kind.CLASS) && code.type().equals(client.name())))
+              // Otherwise the only base address in the caller's file or module is taken.
               .or(() -> targets.onlyBase(call.in().type()));
-      return withBase(base, verb, path, -1, client);
+      return withBase(base, verb, path, /* pathParameter= */ -1, client);
     }
     String fullPath = "/" + feign.get().text("path").orElse("") + "/" + path;
     Optional<String> url = feign.get().text("url").filter(text -> !text.isBlank());
     Optional<String> name = feign.get().text("name", "value");
-    // A setting whose default is empty leaves the target to the name.
+    // The candidates for the base address are the URL as written, the setting that overrides it,
+    // the URL with a scheme added, and the service name. The name counts only without a URL, or if
+    // the URL is a setting with an empty default, as in "${orders.url:}".
     Stream<String> bases =
         Stream.of(
                 url,
@@ -97,6 +101,7 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
   private static WrittenRequest direct(RemoteCall call) {
     RemoteTargets targets = RemoteTargets.of(call.in().repository());
     AstNode code = call.site().call();
+    // The verb is an argument, as in exchange(url, GET), or part of the name, as in getForObject.
     String verb =
         code.arguments().stream()
             .map(AstNode::text)
@@ -114,6 +119,8 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
           endingParameter(call.in(), code, 0),
           call.in().type());
     }
+    // The base address is set in the same chain, or by the bean that has the name of the field, or
+    // else it is the only one in the file or module.
     String clientField = code.root(AstNode.Kind.CALL).name();
     Optional<String> base =
         chain.stream()
@@ -165,6 +172,7 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
 
   /** Whether no part of its path is known, so that any route may answer it. */
   boolean hasNoPath() {
+    // A segment with a brace is a variable or an unknown value.
     return pattern().path().stream().allMatch(it -> it.contains("{"));
   }
 
@@ -182,7 +190,11 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
         : String.join("/", steps);
   }
 
-  /** Returns the index of the method's parameter with which an argument of a call ends, or -1. */
+  /**
+   * Returns the index of the method's parameter with which an argument of a call ends, or -1. Only
+   * a parameter with a name such as {@code path} or {@code url} counts, because another one, such
+   * as an id, is a value within the path.
+   */
   private static int endingParameter(TracedMethod method, AstNode call, int index) {
     return call.argument(index)
         .map(method.values()::resolved)
@@ -217,6 +229,7 @@ record WrittenRequest(String verb, List<String> urls, int pathParameter, String 
 
   private static WrittenRequest withBase(
       Optional<String> base, String verb, String address, int pathParameter, JavaType client) {
+    // An absolute address ignores the base address.
     Stream<String> urlWithBase =
         base.filter(unused -> !address.contains("://")).map(it -> it + "/" + address).stream();
     return new WrittenRequest(

@@ -49,6 +49,7 @@ final class CassandraOperations {
   /**
    * A read or write of one table.
    *
+   * @param table the name of the table, or of the class of its rows if only that is known
    * @param shown the name in reports: the table, or the class of its rows
    * @param level how the code names its own level; empty if it has none
    */
@@ -61,6 +62,7 @@ final class CassandraOperations {
   }
 
   CassandraOperations(ParsedRepository repository, JavaType type) {
+    // Each call that sets the level of a single statement, with the variables of its method.
     Map<AstNode, VariableDefinitions> setters = new LinkedHashMap<>();
     for (AstNode body : type.bodies()) {
       body.all(code -> code.calls(LEVEL_SETTER) && !isForAll(code))
@@ -71,6 +73,8 @@ final class CassandraOperations {
     for (AstNode body : type.bodies()) {
       for (AstNode cqlText : body.all(CassandraOperations::isCql)) {
 
+        // The statement is the CQL text itself, or a field that is derived from it, such as a
+        // prepared statement.
         Predicate<AstNode> holdsStatement =
             code ->
                 code.equals(cqlText)
@@ -97,6 +101,8 @@ final class CassandraOperations {
 
   /** Whether a call sets the level of all statements that name none. */
   static boolean isForAll(AstNode code) {
+    // Driver 3 sets the default on QueryOptions, and driver 4 with withString(REQUEST_CONSISTENCY,
+    // level). The numbers are counts of arguments.
     return (code.calls("setConsistencyLevel", 1)
             && code.receiver().any(part -> part.type().equals("QueryOptions")))
         || (code.calls("withString", 2) && code.part(1).text().equals("REQUEST_CONSISTENCY"));
@@ -122,6 +128,7 @@ final class CassandraOperations {
     unattachedSetters.removeAll(setters);
     String table = CQL.matcher(cqlText.text()).replaceFirst("$2");
     Optional<String> level = setters.stream().map(setter -> setter.last().text()).findFirst();
+    // A conditional write uses Paxos, so the ordinary consistency level does not describe it.
     if (!CONDITIONAL_WRITE.matcher(cqlText.text()).matches()) {
       boolean writes = !cqlText.text().matches("(?is)\\s*select.*");
       statements.add(new Statement(table, table, writes, level, cqlText.at()));
@@ -131,6 +138,7 @@ final class CassandraOperations {
   /** A call of a repository. */
   private void add(TracedMethod caller, CallSite callSite) {
     JavaType repositoryType = caller.receiver(callSite).orElse(null);
+    // Only a call that reads or writes through a Cassandra repository of the project counts.
     if (repositoryType == null || callSite.effect().isEmpty() || !isOf(repositoryType)) {
       return;
     }

@@ -26,6 +26,9 @@ record CheckThenWrite(TracedMethod method) {
   /**
    * A check of a row's state.
    *
+   * @param row the variable that holds the row
+   * @param property the property with the state, such as {@code status}
+   * @param condition the expression that tests the state
    * @param at a conditional, an assertion, or a call that throws in some states
    * @param newState the state that such a call gives the row
    */
@@ -37,6 +40,7 @@ record CheckThenWrite(TracedMethod method) {
     List<StateCheck> stateChecks = new ArrayList<>(directChecks(method));
     method.callSites().forEach(callSite -> stateChecks.addAll(checksInCallees(callSite)));
     return stateChecks.stream()
+        // The row must be an existing one that was loaded, and not a new object.
         .filter(stateCheck -> EntityTracker.isFound(method, stateCheck.row().text()))
         .flatMap(
             stateCheck ->
@@ -55,6 +59,7 @@ record CheckThenWrite(TracedMethod method) {
       // Part 0 of a call is its receiver, so an assertion has its condition in part 1.
       AstNode condition = check.part(check.is(Kind.IF) ? 0 : 1);
       for (PropertyAccess read : PropertyAccess.reads(method, condition)) {
+        // The property must be named like a status, and its row must be in a variable to be traced.
         if (NAMES.matches("state", read.property()) && !read.variable().isEmpty()) {
           stateChecks.add(
               new StateCheck(read.object(), read.property(), check, condition, Optional.empty()));
@@ -83,6 +88,7 @@ record CheckThenWrite(TracedMethod method) {
             && inner.at().any(CheckThenWrite::fails)
             && (!isOnReceiver || newState.isPresent())) {
           Optional<AstNode> row = nameInCaller(callSite.call(), callee, inner.row().text());
+          // Only a row in a variable can be traced to a later write.
           if (row.isPresent() && row.get().is(Kind.NAME)) {
             stateChecks.add(
                 new StateCheck(
@@ -103,6 +109,8 @@ record CheckThenWrite(TracedMethod method) {
       return call.argument(called.parameter(variable));
     }
     return method
+        // The called method returns its variable, and the caller declares a local one with the
+        // result.
         .first(local -> local.is(Kind.LOCAL) && local.parts().contains(call))
         .filter(unused -> called.returned().anyMatch(result -> result.is(Kind.NAME, variable)))
         .map(local -> new AstNode(Kind.NAME, local.text(), "", List.of(), local.at()));
@@ -133,6 +141,8 @@ record CheckThenWrite(TracedMethod method) {
     if (newState.filter(state -> stateCheck.condition().any(state::isEquivalent)).isPresent()) {
       return Optional.empty(); // it only checks whether there is anything to do
     }
+    // Tests whether other code can give the row another state than this one, which is empty if the
+    // write leaves the state unchanged.
     Predicate<Optional<AstNode>> isContested =
         state ->
             StateTransitions.of(method.repository())
@@ -161,6 +171,7 @@ record CheckThenWrite(TracedMethod method) {
 
   /** Whether a node is in a branch of a conditional, or after a check that can end the method. */
   private static boolean decides(AstNode check, AstNode later) {
+    // Part 0 of a conditional is its condition, which runs before the decision.
     return check.has(later)
         ? check.is(Kind.IF) && !check.part(0).has(later)
         : check.isBefore(later)
@@ -178,6 +189,8 @@ record CheckThenWrite(TracedMethod method) {
         && writes.stream()
             .noneMatch(
                 write ->
+                    // A write detects the race if its SQL checks the old value, or if a called
+                    // method writes an entity with a version.
                     ConditionalWrite.isOne(method, write)
                         || (!write.equals(callSite)
                             && OptimisticLocking.isVersioned(method.program(), write)));
@@ -191,7 +204,9 @@ record CheckThenWrite(TracedMethod method) {
       Predicate<Optional<AstNode>> isContested) {
     AstNode call = callSite.call();
     String row = stateCheck.row().text();
-    // A custom statement counts if it takes the row and sets the column of the state.
+    // Anything but a plain save of one object by its key is a custom statement, including a
+    // declared method with unknown SQL. It counts if it takes the row and sets the column of the
+    // state.
     if (!call.calls(NAMES.pattern("by-key"))
         || call.arguments().size() != 1
         || ConditionalWrite.mayBeOne(method, callSite)) {
@@ -202,9 +217,11 @@ record CheckThenWrite(TracedMethod method) {
               .isPresent()
           && isContested.test(Optional.empty());
     }
+    // The argument is the row, or a variable that contains it.
     if (EntityTracker.holders(method, row).contains(call.last().name())) {
       return isContested.test(newState);
     }
+    // Otherwise it must be a new object of the same type on which the state is set.
     AstNode object = call.last().root(Kind.CALL);
     return EntityTracker.isConstructed(EntityTracker.value(method, call.last()))
         && method.typeOf(object).equals(method.typeOf(stateCheck.row()))

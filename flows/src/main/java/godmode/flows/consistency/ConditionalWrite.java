@@ -18,12 +18,20 @@ import java.util.stream.Stream;
 
 /** Finds conditional updates, whose result shows whether they were applied. */
 final class ConditionalWrite {
+  /**
+   * Patterns for names. "generated" matches the write methods that frameworks generate,
+   * "optimistic" names such as {@code updateWithVersion}, "undoing" compensations, and "counts" the
+   * result types that can show success.
+   */
   private static final LibraryNames NAMES = LibraryNames.of("updates.yaml");
 
   /** The maximum number of methods through which a result is traced. */
   private static final int MAX_CALL_DEPTH = 2;
 
-  /** The conditions whose failure the caller must notice. */
+  /**
+   * The conditions whose failure the caller must notice: {@code version = ?} and {@code stock >=
+   * ?}.
+   */
   private static final Set<SqlUpdate.Condition> TO_CHECK =
       Set.of(SqlUpdate.Condition.VERSION, SqlUpdate.Condition.AMOUNT);
 
@@ -73,6 +81,8 @@ final class ConditionalWrite {
   /** Whether a custom statement is unknown, and so may have any condition. */
   static boolean mayBeOne(TracedMethod method, CallSite callSite) {
     String name = callSite.call().text();
+    // The call reaches the database through a method with one argument that the project declares
+    // itself, and its SQL was not found.
     return callSite.effect().isPresent()
         && !NAMES.matches("generated", name)
         && method.statement(callSite).isEmpty()
@@ -90,9 +100,12 @@ final class ConditionalWrite {
     }
     Optional<SqlUpdate> update =
         update(method, callSite, MAX_CALL_DEPTH)
+            // For a compensation, finding nothing to undo is a success.
             .filter(unused -> !NAMES.matches("undoing", method.method().name()));
     // A row that already has its new state needs no check.
     boolean needsCheck = update.map(SqlUpdate::condition).filter(TO_CHECK::contains).isPresent();
+    // The SQL is repeated for each item within one string, and drivers count only the first
+    // statement.
     boolean runsPerItem =
         callSite.effect().isPresent() && update.filter(SqlUpdate::each).isPresent();
     Check result = runsPerItem ? Check.FIRST_RESULT : Check.RESULT;
@@ -114,6 +127,7 @@ final class ConditionalWrite {
     List<SqlUpdate> updates = new ArrayList<>();
     for (TracedMethod callee :
         countingTargets(method, callSite)
+            // A method without any effect, such as a write, cannot lead to an update.
             .filter(target -> remainingDepth > 0 && !target.tracedEffects().isEmpty())
             .toList()) {
       callee

@@ -58,11 +58,14 @@ public final class ConsistencyLevelDetector extends JavaCodeDetector {
                   .map(moduleType -> new CassandraOperations(repository, moduleType))
                   .toList());
     }
+    // If some code sets the level of statements that are passed to it, a statement without its own
+    // level may have any. The empty string stands for that unknown level.
     boolean isLevelSetElsewhere =
         operationsByFolder.values().stream()
             .flatMap(List::stream)
             .anyMatch(CassandraOperations::decidesForOthers);
     for (Map.Entry<String, List<CassandraOperations>> module : operationsByFolder.entrySet()) {
+      // Any type of the module serves to find the module's settings.
       JavaType type = program.inModule(module.getKey()).get(0);
       String defaultLevel = isLevelSetElsewhere ? "" : defaultLevelOf(repository, type);
       module.getValue().stream()
@@ -127,6 +130,7 @@ public final class ConsistencyLevelDetector extends JavaCodeDetector {
     for (Statement statement : List.of(read, write)) {
       Attribute<String> attribute =
           statement.writes() ? Attributes.WRITE_LEVEL : Attributes.READ_LEVEL;
+      // An unknown level is not reported.
       if (CassandraOperations.LEVELS.contains(level.apply(statement))) {
         flow.fact(attribute, level.apply(statement), statement.at());
       }
@@ -136,6 +140,7 @@ public final class ConsistencyLevelDetector extends JavaCodeDetector {
     Keyspace.of(repository, setting(repository, type, "keyspace-name").orElse(""))
         // With several data centers, the factor of one applies only to levels that count per data
         // center.
+        // copies() has the replication factor of each data center.
         .filter(keyspace -> isPerDataCenter || keyspace.copies().size() == 1)
         .ifPresent(
             keyspace ->

@@ -23,7 +23,13 @@ import java.util.stream.Stream;
  * process the duplicate.
  */
 final class InMemoryDeduplication {
+  /**
+   * Patterns for names. "maps", "lists" and "caches" match collection types; "done" field names
+   * that suggest processed work; "message-ids" the ids of messages and requests; "putting" and
+   * "taking" the methods that add and remove an element.
+   */
   private static final LibraryNames NAMES = InMemoryUserState.NAMES;
+
   private static final Set<String> LOOKUP_METHODS =
       Set.of("contains", "containsKey", "getIfPresent", "get", "add", "putIfAbsent");
 
@@ -31,6 +37,7 @@ final class InMemoryDeduplication {
 
   static Optional<CodeFlowMatch> in(TracedMethod method) {
     JavaType type = method.type();
+    // Looks for a write that runs only after a condition has looked a key up in a field.
     for (TracedSideEffect work : method.normalEffects(SideEffect::writes)) {
       for (BranchCondition choice : BranchCondition.before(method.body(), work.first().call())) {
         for (AstNode lookup :
@@ -64,6 +71,7 @@ final class InMemoryDeduplication {
   private static boolean remembers(TracedMethod method, Variable field, AstNode key) {
     List<AstNode> calls = method.values().callsOn(field.name());
     return Stream.of("maps", "lists", "caches").anyMatch(kind -> NAMES.matches(kind, field.type()))
+        // Only a static field or that of a singleton bean outlives a request.
         && (field.isStatic() || FrameworkAnnotations.isBean(method.program(), method.type()))
         && (NAMES.matches("done", field.name()) || NAMES.matches("message-ids", key.text()))
         && calls.stream()

@@ -35,7 +35,7 @@ public final class ProxyNeedDetector extends UnitDetector {
         // A proxy depends on its only target, unless that is a monitoring system, to which it only
         // reports, or a coordinator or registry, in which it only looks up its real targets.
         // observes() is true for logging, metrics, tracing and dashboards.
-        // (The type of an unknown target is empty, so it counts as a real one.)
+        // A target of unknown type counts as a real one.
         if (targets.stream().map(AddressedHost::name).distinct().count() == 1
             && targets
                 .get(0)
