@@ -18,10 +18,16 @@ import java.util.function.Predicate;
  * An expression that may name a channel, and that is followed back to where its value is made.
  *
  * @param in the method that contains the expression
+ * @param code the expression
  * @param callers the calls through which that method is reached, the outermost first
  */
 record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
+
+  /**
+   * The names of the types and methods through which code declares queues and addresses messages.
+   */
   static final LibraryNames NAMES = LibraryNames.of("messages.yaml");
+
   private static final Set<String> LIST_FACTORIES = LibraryNames.of("values.yaml").all("listing");
 
   /** Ends the search for sources, which may run in circles. */
@@ -72,6 +78,8 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
     if (code.calls(LIST_FACTORIES)) {
       List<String> items =
           code.arguments().stream().flatMap(item -> with(item).writtenText().stream()).toList();
+      // If no item is written out, the first is followed to its source. A nested list is not, which
+      // keeps the search finite.
       return items.isEmpty()
           ? argument(0)
               .filter(item -> !item.code.calls(LIST_FACTORIES))
@@ -86,6 +94,8 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
   }
 
   private Optional<String> writtenText() {
+    // The parser has recorded the values of arguments that are queue names, by their location.
+    // UNKNOWN marks a part that is computed at run time.
     Optional<StringValue> resolved = Optional.ofNullable(in.type().values().get(code.at()));
     return (code.is(Kind.TEXT) ? Optional.of(code.text()) : resolved.map(StringValue::text))
         .filter(text -> !text.contains(StringValue.UNKNOWN))
@@ -118,11 +128,14 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
     List<AstNode> chainedCalls = new ArrayList<>(builder.chainedCalls());
     chainedCalls.add(builder.root(Kind.CALL));
     for (AstNode call : chainedCalls) {
+      // A header such as KafkaHeaders.TOPIC names the channel. Part 1 of a call is its first
+      // argument.
       if (call.calls("setHeader", 2) && NAMES.has("channel-headers", call.part(1).text())) {
         return with(call).argument(1);
       }
       String name =
           call.is(Kind.NEW) ? new TypeReference(call.type(), in.type()).simple() : call.text();
+      // The "addressing" calls, such as new ProducerRecord(topic, value), take the channel first.
       if (call.is(Kind.NEW, Kind.CALL) && (NAMES.matches("addressing", name) || declares(call))) {
         return with(call).argument(0);
       }
@@ -139,6 +152,7 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
 
   /** The expression from which this one takes its value; empty if there is none, or several. */
   private Optional<Argument> source() {
+    // In queue.getName(), the name comes from the declaration of the queue's bean.
     if (code.calls("getName", 0)) {
       return with(code.receiver()).injectedBean().flatMap(Argument::address);
     }
@@ -151,6 +165,7 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
       return Optional.empty();
     }
     if (in.parameter(name) >= 0) {
+      // A parameter that is also assigned has two possible values.
       return assignedValues.isEmpty()
           ? passedArgument(in.parameter(name)).or(this::injectedBean)
           : Optional.empty();
@@ -202,6 +217,7 @@ record Argument(TracedMethod in, AstNode code, List<CallChainStep> callers) {
             ? Optional.of(in.method().parameters().get(index))
             : in.type().field(code.name());
     return variable
+        // The "declarables" are Spring AMQP's queues and exchanges.
         .filter(it -> NAMES.matches("declarables", it.type()))
         .flatMap(
             injected ->

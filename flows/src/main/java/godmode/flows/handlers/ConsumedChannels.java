@@ -33,12 +33,15 @@ final class ConsumedChannels {
   }
 
   private List<HandlerOptions.Setting> find() {
+    // With Spring Cloud Stream, the code names a binding, and a setting gives its channel.
     if (consumer.library().hasBindings()) {
       add(HandlerOption.CHANNEL, settings.destination(consumer.binding()).stream().toList());
       return options;
     }
     List<String> annotatedNames =
         attributes(consumer.library().channelAttributes().toArray(String[]::new));
+    // A listener annotation can refer to the bean of a queue. A plain client has no annotation, and
+    // calls a method to subscribe.
     List<Argument> channelExpressions =
         consumer.listener().isPresent() ? beans(annotatedNames) : subscription().stream().toList();
     List<String> names =
@@ -117,7 +120,12 @@ final class ConsumedChannels {
         .ifPresent(
             at ->
                 options.add(
-                    new HandlerOptions.Setting(HandlerOption.DURABLE, "false", false, "", at)));
+                    new HandlerOptions.Setting(
+                        HandlerOption.DURABLE,
+                        "false",
+                        /* isDefault= */ false,
+                        /* change= */ "",
+                        at)));
   }
 
   /** A queue without a name ends with its consumer. */
@@ -127,6 +135,10 @@ final class ConsumedChannels {
             && attributes("bindings.value.value", "bindings.value.name").isEmpty());
   }
 
+  /**
+   * The values of the first of these attributes that the listener's annotation has. A dot leads
+   * into a nested annotation.
+   */
   private List<String> attributes(String... names) {
     return consumer.listener().stream()
         .flatMap(use -> use.first(names).stream())
@@ -142,7 +154,9 @@ final class ConsumedChannels {
     String joined =
         names.stream().filter(it -> !it.isEmpty()).distinct().collect(Collectors.joining(","));
     if (!joined.isEmpty()) {
-      options.add(new HandlerOptions.Setting(option, joined, false, "", consumer.at()));
+      options.add(
+          new HandlerOptions.Setting(
+              option, joined, /* isDefault= */ false, /* change= */ "", consumer.at()));
     }
   }
 }

@@ -68,6 +68,7 @@ public final class HandlerDetector implements Detector {
             .toList()) {
       Optional<EntryMethod> entry = Optional.ofNullable(entriesByMethod.get(method.method()));
       // A send is reported at its entry point or, without one, at its outermost known caller.
+      // A Supplier bean of Spring Cloud Stream sends its results without any call.
       if (StreamOutputs.isSupplier(method)
           || (entry.isPresent() ? sends(method).findAny().isPresent() : isOutermost(method))) {
         report(method, owner -> producer(method, entry, owner), sink);
@@ -122,6 +123,7 @@ public final class HandlerDetector implements Detector {
         entry
             .map(
                 entryMethod ->
+                    // Listeners were reported as consumers, so any other entry is a schedule.
                     entryMethod.kind() == Wiring.EntryKind.ROUTE
                         ? TriggerKind.ROUTE
                         : TriggerKind.SCHEDULE)
@@ -134,7 +136,13 @@ public final class HandlerDetector implements Detector {
     }
     String function = entry.map(EntryMethod::function).orElse(method.name());
     Handler.Trigger trigger =
-        new Handler.Trigger(kind, function, "", "", HandlerOptions.NONE, method.method().at());
+        new Handler.Trigger(
+            kind,
+            function,
+            /* broker= */ "",
+            /* library= */ "",
+            HandlerOptions.NONE,
+            method.method().at());
     return new Handler(owner, method.name(), trigger, effects, Handler.AfterFailure.UNKNOWN);
   }
 
@@ -146,11 +154,13 @@ public final class HandlerDetector implements Detector {
         new ArrayList<>(
             new HandlerEffects(method, TriggerKind.MESSAGE, settings)
                 .completed(described.effects()));
+    // A consumer with @Bean is a function of Spring Cloud Stream, which sends its result.
     boolean isFunction = consumer.listener().filter(use -> use.name().equals("Bean")).isPresent();
     if (isFunction) {
       StreamOutputs.of(method, settings).ifPresent(effects::add);
     }
     boolean isEndOfWorkUnknown = isReactive(consumer, effects) || onlyAcknowledges(described);
+    // Only the options on which all deployments agree are known.
     List<HandlerOptions.Setting> options = new ArrayList<>(settings.agreed(described::options));
     options.removeIf(it -> isEndOfWorkUnknown && OPTIONS_AFTER_WORK.contains(it.option()));
     options.addAll(0, ConsumedChannels.of(consumer, settings));
@@ -169,6 +179,8 @@ public final class HandlerDetector implements Detector {
    * The container hands messages to a reactive function, and sees neither its end nor its errors.
    */
   private static boolean isReactive(MessageConsumer consumer, List<Handler.Effect> effects) {
+    // Only the functions of Spring Cloud Stream, which has bindings, are meant. If an effect is
+    // already known not to be awaited, the options are kept.
     return consumer.library().hasBindings()
         && consumer.method().method().result().contains("<Flux<")
         && effects.stream().allMatch(Handler.Effect::awaited);
@@ -177,6 +189,8 @@ public final class HandlerDetector implements Detector {
   /** A method that acknowledges for its callers does not show when they do the work. */
   private static boolean onlyAcknowledges(ConsumerDescription described) {
     MessageConsumer consumer = described.consumer();
+    // The whole method is the consumer, none of its effects is a recognized call, and other code
+    // calls it.
     return consumer.form() == MessageConsumer.Form.ACKNOWLEDGING
         && consumer.scope().equals(consumer.method().body())
         && described.effects().stream().allMatch(it -> it.call().isEmpty())

@@ -15,11 +15,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Completes the effects of a handler with its transactions and the details of its sends. */
+/**
+ * Completes the effects of a handler with its transactions and the details of its sends.
+ *
+ * @param method the method of the handler
+ * @param trigger what starts it: a route, a message or a schedule
+ * @param settings the configurations of the service that runs it
+ */
 record HandlerEffects(TracedMethod method, Handler.TriggerKind trigger, ServiceSettings settings) {
   /** The effects of a method that is no consumer. */
   List<Handler.Effect> ofProducer() {
     List<TracedEffect> traced = new ArrayList<>();
+    // "Normal" effects exclude those that occur only after a failure.
     for (TracedSideEffect call : method.normalEffects(effect -> true)) {
       traced.add(TracedEffect.of(call).with(ConsumerDescription.onError(method, call)));
     }
@@ -52,13 +59,16 @@ record HandlerEffects(TracedMethod method, Handler.TriggerKind trigger, ServiceS
     return effects;
   }
 
-  /** A send that is not known to reach a broker is no end of a path. */
+  /**
+   * Turns a send that is not known to reach a broker into a plain call, so that it is not taken for
+   * the producer of a channel. Other effects are returned as they are.
+   */
   private static Handler.Effect withoutChannel(Handler.Effect effect) {
     return effect.kind() == Handler.EffectKind.SEND
         ? new Handler.Effect(
             Handler.EffectKind.CALL,
-            "",
-            "",
+            /* target= */ "",
+            /* route= */ "",
             effect.awaited(),
             effect.onError(),
             effect.library(),
@@ -72,14 +82,15 @@ record HandlerEffects(TracedMethod method, Handler.TriggerKind trigger, ServiceS
     effects.add(boundary(Handler.EffectKind.COMMIT, effects.get(effects.size() - 1)));
   }
 
+  /** Returns the begin or the commit of a transaction, at the place of the effect next to it. */
   private static Handler.Effect boundary(Handler.EffectKind kind, Handler.Effect neighbor) {
     return new Handler.Effect(
         kind,
-        "",
-        "",
-        true,
+        /* target= */ "",
+        /* route= */ "",
+        /* awaited= */ true,
         neighbor.onError(),
-        "",
+        /* library= */ "",
         HandlerOptions.NONE,
         neighbor.function(),
         neighbor.at());
@@ -96,6 +107,8 @@ record HandlerEffects(TracedMethod method, Handler.TriggerKind trigger, ServiceS
         || effect.anyCallSite(site -> isAfterCommit(path, site))) {
       return Optional.empty();
     }
+    // The outermost method with @Transactional, or with a programmatic transaction (TEMPLATE),
+    // opens it.
     return IntStream.range(0, path.size())
         .filter(
             i ->
@@ -113,6 +126,10 @@ record HandlerEffects(TracedMethod method, Handler.TriggerKind trigger, ServiceS
         .isPresent();
   }
 
+  /**
+   * Whether a call is in the {@code afterCommit} method of an anonymous {@code
+   * TransactionSynchronization}.
+   */
   private static boolean isAfterCommit(List<TracedMethod> path, CallSite site) {
     return path.stream()
         .anyMatch(

@@ -14,6 +14,8 @@ import java.util.Optional;
 /** The queues and bindings that any module of a repository declares. */
 final class RabbitDeclarations {
   private final List<Binding> bindings = new ArrayList<>();
+
+  /** Where each queue that is not durable is declared, by the queue's id. */
   private final Map<String, SourceLocation> transientQueues = new HashMap<>();
 
   /**
@@ -71,6 +73,7 @@ final class RabbitDeclarations {
       // new Binding(queue, type, exchange, key, arguments).
       bind(call.with(code.part(0)), call.with(code.part(2)), call.argument(3));
     } else if (isTransient(call)) {
+      // queueDeclare() takes the name first. A constructor or a builder chain is itself the queue.
       Argument queue =
           code.calls("queueDeclare")
               ? call.argument(0).orElse(call)
@@ -84,6 +87,7 @@ final class RabbitDeclarations {
     boolean hasDurableArgument =
         code.calls("queueDeclare") || (code.is(Kind.NEW) && code.type().equals("Queue"));
     return hasDurableArgument
+        // The second argument is the flag "durable".
         ? call.argument(1)
             .filter(flag -> flag.origin().code().is(Kind.LITERAL, "false"))
             .isPresent()
@@ -93,6 +97,7 @@ final class RabbitDeclarations {
   /** An empty key is the convention for a fanout exchange, which ignores keys. */
   private void bind(Argument queue, Argument exchange, Optional<Argument> key) {
     Optional<String> keyName = key.flatMap(RabbitDeclarations::nameOf);
+    // A binding whose key is written but cannot be resolved is left out.
     if (key.isEmpty() || keyName.isPresent()) {
       nameOf(exchange)
           .ifPresent(

@@ -26,15 +26,27 @@ final class SendDescription {
       LibraryNames.of("messages.yaml").table("brokers");
 
   private final TracedMethod handler;
+
+  /** The call that sends, with the path that leads to it from the handler. */
   private final TracedSideEffect send;
+
   private final ServiceSettings settings;
+
+  /**
+   * The catalog's entry for the client library; its name is empty if the library is not recognized.
+   */
   private final MessagingLibrary library;
+
+  /** The sending call as an expression, whose arguments can be followed back to their values. */
   private final Argument call;
 
   /** The arguments that are the address or the message. */
   private final List<Argument> arguments;
 
-  /** The row under {@code sends} that fits the call. */
+  /**
+   * The library's row under {@code sends} that fits the call. It says which argument is the
+   * channel, the exchange or the properties.
+   */
   private final Optional<LibraryNames> signature;
 
   SendDescription(TracedMethod handler, TracedSideEffect send, ServiceSettings settings) {
@@ -54,6 +66,7 @@ final class SendDescription {
     this.signature =
         library.rows("sends").stream()
             .filter(row -> row.matches("methods", send.callSite().call().text()))
+            // A row without a count fits any number of arguments.
             .filter(row -> row.any("count").stream().allMatch(argumentCount::equals))
             .findFirst();
   }
@@ -79,6 +92,7 @@ final class SendDescription {
    * @return empty if neither the broker nor the channel is known, as for channels within a process
    */
   Optional<Handler.Effect> complete(Handler.Effect basicEffect, Handler.TriggerKind trigger) {
+    // Only Spring Cloud Stream has bindings, which stand between the code and the channel.
     String binding = library.hasBindings() ? binding().orElse("") : "";
     List<HandlerOptions.Setting> options =
         new ArrayList<>(
@@ -89,7 +103,7 @@ final class SendDescription {
                             new OptionValues.Site(
                                 handler,
                                 configuration,
-                                Optional.empty(),
+                                /* listener= */ Optional.empty(),
                                 binding,
                                 basicEffect.at()),
                             library.rows("sending")))));
@@ -102,8 +116,11 @@ final class SendDescription {
     if (broker.isEmpty() && optionsFromCode.isEmpty() && library.name().isEmpty()) {
       return Optional.empty();
     }
+    // A message "announces" a database write of the same unit of work. The option names the written
+    // table, or is "false" if there is none or an outbox takes care of it.
     Optional<AnnouncedWrites.Announcement> announcement = AnnouncedWrites.of(handler, send);
-    // The relay of an outbox is judged by how it sends.
+    // A schedule that sends an outbox is its relay. It is judged by how it sends, and so is not
+    // marked.
     boolean isOutbox = announcement.filter(AnnouncedWrites.Announcement::isOutbox).isPresent();
     if (isOutbox && trigger != Handler.TriggerKind.SCHEDULE) {
       optionsFromCode.put(HandlerOption.OUTBOX, "true");
@@ -116,7 +133,9 @@ final class SendDescription {
             .orElse("false"));
     optionsFromCode.forEach(
         (option, value) ->
-            options.add(new HandlerOptions.Setting(option, value, false, "", basicEffect.at())));
+            options.add(
+                new HandlerOptions.Setting(
+                    option, value, /* isDefault= */ false, /* change= */ "", basicEffect.at())));
     options.addAll(basicEffect.options().settings());
     HandlerOptions allOptions = new HandlerOptions(options);
     Waiting waiting = waiting(allOptions, trigger);
@@ -124,8 +143,9 @@ final class SendDescription {
         new Handler.Effect(
             Handler.EffectKind.SEND,
             target(broker),
-            "",
+            /* route= */ "",
             basicEffect.awaited() && waiting != Waiting.NO,
+            // The handler sees the failure of a send only if it waits for it.
             waiting == Waiting.YES ? basicEffect.onError() : Handler.OnError.UNKNOWN,
             library.name().isEmpty() ? basicEffect.library() : library.name(),
             allOptions,
@@ -143,6 +163,8 @@ final class SendDescription {
   /** Where a transaction may confirm the send, its commit does the waiting. */
   private Waiting waiting(HandlerOptions options, Handler.TriggerKind trigger) {
     List<TracedMethod> path = handler.path(send);
+    // A route that leaves the send to another thread, and waits for no future, responds before the
+    // send is done.
     if (send.async()) {
       boolean isFireAndForget =
           trigger == Handler.TriggerKind.ROUTE
@@ -151,18 +173,22 @@ final class SendDescription {
         return Waiting.NO;
       }
     }
+    // A library that does not buffer returns only after the broker has answered.
     if (!library.buffers(send.callSite())) {
       return Waiting.YES;
     }
     AstNode body = call.in().body();
     AstNode chain = body.chainFrom(call.code());
     AstNode parent = body.ancestors(chain).get(0);
+    // The future is awaited at once, or through the variable that it is assigned to.
     if (awaits(chain)
         || (!parent.assigned().isEmpty()
             && call.in().values().callsOn(parent.assigned()).stream()
                 .anyMatch(SendDescription::awaits))) {
       return Waiting.YES;
     }
+    // Without a known CONFIRMED option, the library may wait by itself. A flush or a close waits
+    // for all buffered sends.
     boolean mayBeAwaited =
         options.get(HandlerOption.CONFIRMED).isEmpty()
             || path.stream()
@@ -232,6 +258,7 @@ final class SendDescription {
     if (send.callSite().on().equals("StreamBridge")) {
       return argument("channel").flatMap(Argument::text).flatMap(settings::name);
     }
+    // In source.output().send(message), the binding is named by @Output, or else after the method.
     Argument channel = call.with(call.code().receiver()).origin();
     return channel
         .in()
@@ -259,6 +286,8 @@ final class SendDescription {
     Map<HandlerOption, String> options = new EnumMap<>(HandlerOption.class);
     Optional<String> exchange = name("exchange");
     exchange.filter(it -> !it.isEmpty()).ifPresent(it -> options.put(HandlerOption.EXCHANGE, it));
+    // The channel is reported if the exchange is known, or if the call has no argument for one. A
+    // lambda can name it, as in send(to -> to.queue(name)).
     if (exchange.isPresent() || argument("exchange").isEmpty()) {
       name("channel")
           .or(
@@ -273,6 +302,10 @@ final class SendDescription {
     return options;
   }
 
+  /**
+   * The name that the call gives for a role, "channel" or "exchange": in an argument, or else in
+   * the setting that the signature names for that role.
+   */
   private Optional<String> name(String role) {
     return argument(role)
         .flatMap(Argument::channel)
@@ -281,7 +314,7 @@ final class SendDescription {
             () ->
                 signature
                     .flatMap(row -> row.any(role + "-setting").stream().findFirst())
-                    .flatMap(key -> settings.name(key, "")));
+                    .flatMap(key -> settings.name(key, /* defaultName= */ "")));
   }
 
   /** The argument that has a role, such as "channel", at the index that the signature gives. */

@@ -42,6 +42,7 @@ final class StreamOutputs {
     if (!hasResult) {
       return Optional.empty();
     }
+    // The result goes through the same binder as a send with StreamBridge, so that entry applies.
     MessagingLibrary library = MessagingLibrary.ofClient(function, "StreamBridge");
     String binding = binding(function);
     SourceLocation at = function.method().at();
@@ -51,21 +52,29 @@ final class StreamOutputs {
                 configuration ->
                     new OptionValues(
                         new OptionValues.Site(
-                            function, configuration, Optional.empty(), binding, at),
+                            function, configuration, /* listener= */ Optional.empty(), binding, at),
                         library.rows("sending"))));
-    options.add(new HandlerOptions.Setting(HandlerOption.ANNOUNCES, "false", false, "", at));
+    // The result is not reported as the announcement of a database write.
+    options.add(
+        new HandlerOptions.Setting(
+            HandlerOption.ANNOUNCES, "false", /* isDefault= */ false, /* change= */ "", at));
     settings
         .destination(binding)
         .ifPresent(
             channel ->
                 options.add(
-                    new HandlerOptions.Setting(HandlerOption.CHANNEL, channel, false, "", at)));
+                    new HandlerOptions.Setting(
+                        HandlerOption.CHANNEL,
+                        channel,
+                        /* isDefault= */ false,
+                        /* change= */ "",
+                        at)));
     return Optional.of(
         new Handler.Effect(
             Handler.EffectKind.SEND,
             SendDescription.target(library.broker()),
-            "",
-            true,
+            /* route= */ "",
+            /* awaited= */ true,
             Handler.OnError.PASSED,
             library.name(),
             new HandlerOptions(options),

@@ -38,23 +38,31 @@ public final class AcknowledgementDetector extends JavaCodeDetector {
   }
 
   /**
-   * A listener needs a known effect, and a caught failure counts only for a listener's own work.
+   * Whether a flow is certain enough to be reported. A listener needs a known effect, and a caught
+   * failure counts only for a listener's own work.
    */
   private static boolean isCertain(ConsumerDescription described, HandlerFlow flow) {
     boolean isListener = described.consumer().listener().isPresent();
     List<Handler.Effect> effects = described.effects().stream().map(TracedEffect::effect).toList();
-    // The first fact of such a flow is when it acknowledges.
+    // The first fact of such a flow is when it acknowledges. ALWAYS with RETURNS means that the
+    // code
+    // catches a failure and returns, so that the library acknowledges. That is reported only if the
+    // work is more than sending further messages.
     if (flow.facts().get(0).value() == MessageAckTiming.ALWAYS
         && described.afterFailure().ending() == Ending.RETURNS) {
       return isListener
           && described.consumer().work().stream()
               .anyMatch(work -> !work.effect().is(SideEffect.Kind.PUBLISH));
     }
+    // WORK stands for code that was not recognized. If the listener has only that, and waits for
+    // it, nothing is known.
     return !isListener
         || !effects.stream().allMatch(it -> it.kind() == EffectKind.WORK && it.awaited());
   }
 
   private static List<CodeFlowStep> start(MessageConsumer consumer, TracedHandler handler) {
+    // A listener that acknowledges by its own call starts with the arrival of the message, and the
+    // settings that name its channel.
     if (consumer.listener().isPresent() && !consumer.acks().isEmpty()) {
       return MessageListeners.arrival(consumer.method(), consumer.listener().get());
     }

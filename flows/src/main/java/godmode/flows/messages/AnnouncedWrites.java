@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Pairs the messages of a method with the writes that they announce. */
+/**
+ * Pairs the messages of a method with the database writes that they announce. Each pair is an
+ * {@link OutboxRelays}.
+ */
 public final class AnnouncedWrites {
   private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
 
@@ -47,7 +50,7 @@ public final class AnnouncedWrites {
   }
 
   static Stream<OutboxRelays> in(TracedMethod method) {
-    return in(method, send -> true);
+    return in(method, /* isWanted= */ send -> true);
   }
 
   private static Stream<OutboxRelays> in(
@@ -70,6 +73,7 @@ public final class AnnouncedWrites {
   /** Excludes audit logs and writes that the next lookup repeats: {@code getOrCreate(key)}. */
   private static boolean mayBeAnnounced(TracedMethod method, TracedSideEffect write) {
     return !NAMES.matches("audits", write.effect().target())
+        // A write inside a getter is left out, unless that getter also sends a message.
         && method.path(write).stream()
             .skip(1)
             .filter(callee -> callee.method().name().matches("(get|find|fetch|load)([A-Z].*)?"))
@@ -88,12 +92,14 @@ public final class AnnouncedWrites {
    */
   private static Optional<OutboxRelays> nearest(
       TracedMethod method, List<TracedSideEffect> writes, TracedSideEffect send) {
+    // first() is the method's own call that leads to an effect, so here one callee does both.
     if (writes.stream().anyMatch(write -> write.first().equals(send.first()))) {
       return Optional.empty();
     }
     List<TracedSideEffect> relatedWrites =
         writes.stream()
             .filter(write -> !areApart(method.method(), write.first(), send.first()))
+            // A write is related if it shares a value with the message.
             .filter(
                 write ->
                     new SharedValueAnalysis(method).link(write.first().call(), send.first().call()))
@@ -117,6 +123,7 @@ public final class AnnouncedWrites {
             // Navigates from the loop's variable declaration to the expression that it iterates
             // over.
             .map(loop -> loop.part(0).last().last())
+            // Only lists that calls return, such as order.getItems(), are compared.
             .filter(list -> list.is(Kind.CALL))
             .toList();
     return CallBranches.areExclusive(method, first, second)

@@ -28,9 +28,13 @@ import java.util.function.Predicate;
 public final class ConsumerDescription {
   private final MessageConsumer consumer;
   private final TracedMethod method;
+
+  /** What the consumer does with a message whose work fails. */
   private final FailureEnding ending;
+
   private final List<TracedEffect> effects;
 
+  /** Wraps the list, because the repository caches shared values by their class. */
   private record All(List<ConsumerDescription> consumers) {}
 
   private ConsumerDescription(MessageConsumer consumer) {
@@ -66,6 +70,7 @@ public final class ConsumerDescription {
   }
 
   private List<TracedEffect> describeEffects() {
+    // A hand-off leaves one effect, or the whole message, to another thread.
     Optional<HandOff> handOff = HandOff.of(consumer);
     List<TracedEffect> effects = new ArrayList<>();
     for (TracedSideEffect call : method.normalEffects(MessagingAnalysisHelpers::isWork)) {
@@ -81,7 +86,9 @@ public final class ConsumerDescription {
     boolean isWorkKnown = !effects.isEmpty();
     if (handOff.isPresent() && handOff.get().work().isEmpty()) {
       List<CodeFlowStep> steps = handOff.get().steps();
-      // Beside known effects, unrecognized work would not count.
+      // The whole message is handed off. WORK stands for code that was not recognized, and would
+      // not
+      // count beside known effects, so it is then recorded as a call.
       EffectKind kind = isWorkKnown ? EffectKind.CALL : EffectKind.WORK;
       effects.add(0, TracedEffect.of(kind, method, steps.get(0).at(), steps).handedOff(steps));
     } else if (!isWorkKnown) {
@@ -96,6 +103,7 @@ public final class ConsumerDescription {
   private TracedEffect work(TracedSideEffect call) {
     TracedEffect work = TracedEffect.of(call).with(onError(method, call));
     RedeliveryEffects redelivery = new RedeliveryEffects(method, call);
+    // Idempotence matters only for an effect that a redelivery repeats.
     return redelivery.repeats()
         ? work.with(HandlerOption.IDEMPOTENT, redelivery.isDeduplicated())
         : work;
@@ -103,6 +111,8 @@ public final class ConsumerDescription {
 
   /** Returns what a method does when one of its effects fails. */
   public static OnError onError(TracedMethod method, TracedSideEffect call) {
+    // A failure in another thread, a future or a stream does not reach the try blocks of this
+    // method.
     if (call.async() || FailureEnding.failsElsewhere(method, call)) {
       return OnError.UNKNOWN;
     }
@@ -120,6 +130,8 @@ public final class ConsumerDescription {
    * work, so it counts as last.
    */
   private void insertAcknowledgment(CallSite ack, List<TracedEffect> effects, boolean isWorkKnown) {
+    // The acknowledgment certainly runs at its place unless it also follows a failure, or is in a
+    // catch block or a branch.
     boolean isCertain =
         ending.ending() != Ending.ACKNOWLEDGES
             && !ack.is(CallSite.Context.HANDLER)
@@ -153,6 +165,8 @@ public final class ConsumerDescription {
     Optional<ListenerErrorPolicies> policies =
         consumer.listener().map(it -> new ListenerErrorPolicies(method, it, settings, options));
     policies.ifPresent(it -> consumer.library().container().ifPresent(it::apply));
+    // UNACKNOWLEDGED is a subscription with automatic acknowledgment, like Spring's mode "none". A
+    // failure cannot bring such a message back. A removed option is unknown.
     if (consumer.form() == MessageConsumer.Form.UNACKNOWLEDGED
         || policies.filter(it -> it.rabbitMode().equals("none")).isPresent()) {
       options.set(HandlerOption.ACKNOWLEDGES, Acknowledgement.ON_DELIVERY, at);
@@ -167,8 +181,11 @@ public final class ConsumerDescription {
       options.remove(HandlerOption.ACKNOWLEDGES);
     } else if (consumer.form() == MessageConsumer.Form.POLLING
         && KafkaPollLoops.closedByFailure(method).isPresent()) {
+      // A failure closes the consumer, so the library's usual reaction to an exception does not
+      // apply.
       options.remove(HandlerOption.ON_THROW);
     }
+    // For a listener, the policies have already looked for dead-letter exchanges.
     if (policies.isEmpty()
         && consumer.library().broker().equals(Optional.of("rabbitmq"))
         && ListenerErrorPolicies.hasDeadLetters(method)) {
@@ -177,6 +194,11 @@ public final class ConsumerDescription {
     return options;
   }
 
+  /**
+   * Whether code that was not followed may acknowledge: a polling class deals with commits and does
+   * not switch them to automatic, or a listener is given a parameter such as an {@code
+   * Acknowledgment}.
+   */
   private boolean mayAcknowledgeElsewhere() {
     return consumer.form() == MessageConsumer.Form.POLLING
         ? KafkaPollLoops.mentionsCommits(method)
@@ -184,6 +206,10 @@ public final class ConsumerDescription {
         : MessagingAnalysisHelpers.decidesItself(method) && !isJmsHandOff();
   }
 
+  /**
+   * Whether a JMS listener leaves work to another thread. Its session then acknowledges on return,
+   * even if the listener is given that session.
+   */
   private boolean isJmsHandOff() {
     return MessageConsumer.isOfJms(method)
         && effects.stream().anyMatch(it -> !it.effect().awaited());
@@ -199,7 +225,7 @@ public final class ConsumerDescription {
         new Handler.Trigger(
             Handler.TriggerKind.MESSAGE,
             method.name(),
-            "",
+            /* broker= */ "",
             consumer.library().name(),
             options(settings).options(),
             consumer.at());

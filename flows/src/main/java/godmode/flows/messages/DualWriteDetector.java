@@ -23,6 +23,8 @@ public final class DualWriteDetector extends JavaCodeDetector {
 
   @Override
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
+    // Each pair is a write and the message that announces it; one is reported per method. If a
+    // message starts the method, its redelivery may complete both after a crash.
     return AnnouncedWrites.in(method)
         .limit(1)
         .filter(pair -> !pair.isCompletedByRedelivery())
@@ -58,7 +60,12 @@ public final class DualWriteDetector extends JavaCodeDetector {
     return new TracedHandler(
         method,
         new Handler.Trigger(
-            Handler.TriggerKind.ROUTE, method.name(), "", "", HandlerOptions.NONE, at),
+            Handler.TriggerKind.ROUTE,
+            method.name(),
+            /* broker= */ "",
+            /* library= */ "",
+            HandlerOptions.NONE,
+            at),
         List.of(new CodeFlowStep(method.name() + begins, at)),
         method.isBefore(pair.write().first(), pair.send().first())
             ? List.of(write, send)

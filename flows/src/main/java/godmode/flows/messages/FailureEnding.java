@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 /**
  * What a consumer does with a message whose work fails.
  *
+ * @param ending whether the consumer throws, returns, acknowledges, rejects or forwards the message
  * @param steps the path to the line that decides it
  */
 record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
@@ -59,6 +60,8 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
             .map(
                 effect ->
                     CatchingTryBlock.of(effect)
+                        // The try block must be in a called method (depth above 0) that returns
+                        // nothing (quiet), so the consumer cannot notice the failure.
                         .filter(tryBlock -> tryBlock.depth() > 0 && tryBlock.quiet()))
             .map(tryBlock -> tryBlock.flatMap(CatchingTryBlock::onlyLogged))
             .toList();
@@ -103,6 +106,7 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
     Optional<TracedSideEffect> decidingWork =
         work.stream().min(Comparator.comparing(it -> it.effect().is(SideEffect.Kind.PUBLISH)));
     if (decidingWork.isEmpty()) {
+      // Without recognized work, a failure is thrown for certain only if nothing is caught.
       return consumer.scope().has(Kind.CATCH) ? UNKNOWN : THROWN;
     }
     if (failsElsewhere(consumer.method(), decidingWork.get())) {
@@ -119,6 +123,8 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
 
   /** A failure in a future or stream surfaces where it is subscribed to. */
   static boolean failsElsewhere(TracedMethod method, TracedSideEffect work) {
+    // The list "later" matches result types such as CompletableFuture and Mono. In a poll loop,
+    // subscribe() is Kafka's, and starts no stream.
     return work.path().stream()
             .anyMatch(
                 step -> MessagingAnalysisHelpers.NAMES.matches("later", step.member().result()))
@@ -144,6 +150,8 @@ record FailureEnding(Ending ending, List<CodeFlowStep> steps) {
     TracedMethod method = consumer.method();
     List<CallSite> calls =
         method
+            // Only the calls in the catch blocks (HANDLER) of the consumer's own try statement, at
+            // depth 0, count.
             .callSites(site -> tryBlock.depth() == 0 && site.is(CallSite.Context.HANDLER))
             .filter(site -> tryBlock.attempt().has(site.call()))
             .toList();

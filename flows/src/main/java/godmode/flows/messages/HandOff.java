@@ -18,9 +18,12 @@ import java.util.stream.Stream;
  * The point where a consumer leaves its work to another thread and continues, so that the message
  * is acknowledged before the work is done.
  *
+ * @param steps the places in the code that show the hand-off
  * @param work the effect that is handed off; empty if the whole message is
  */
 record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
+
+  /** The names of the types and methods that wait for other threads, or acknowledge manually. */
   private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
 
   /** The first hand-off of a consumer whose library acknowledges for it. */
@@ -33,10 +36,13 @@ record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
     }
     return switch (consumer.form()) {
       case LISTENER ->
+          // A listener that is given the means to acknowledge, or returns a future or a stream
+          // ("later"), decides itself when the message is done.
           MessagingAnalysisHelpers.decidesItself(method)
                   || NAMES.matches("later", method.method().result())
               ? Optional.empty()
               : ofListener(consumer);
+      // A poll loop that deals with its commits may wait for the work.
       case POLLING ->
           toThreadPool(consumer).filter(unused -> !KafkaPollLoops.mentionsCommits(method));
       case ACKNOWLEDGING, UNACKNOWLEDGED -> Optional.empty();
@@ -102,6 +108,10 @@ record HandOff(Optional<TracedSideEffect> work, List<CodeFlowStep> steps) {
         .anyMatch(type -> NAMES.matches("reactive", type.simple()));
   }
 
+  /**
+   * Whether a method waits for another thread, as with {@code get} or {@code join}. On "holders"
+   * such as {@code Optional} and {@code Map}, {@code get} does not wait.
+   */
   private static boolean waits(TracedMethod method) {
     return method.anyCallSite(
         site ->

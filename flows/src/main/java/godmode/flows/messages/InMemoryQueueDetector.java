@@ -54,6 +54,8 @@ public final class InMemoryQueueDetector extends JavaCodeDetector {
     if (name.equals("ThreadPoolExecutor")) {
       return value.argument(QUEUE_POSITION).flatMap(InMemoryQueueDetector::capacityOf);
     }
+    // The table gives each known queue or pool the capacity that it has without an argument. A
+    // constructor's first argument replaces that if it is a number.
     Optional<String> defaultCapacity =
         Optional.ofNullable(MessagingAnalysisHelpers.NAMES.table("queues").get(name));
     return value.is(Kind.NEW) && !value.parts().isEmpty()

@@ -20,6 +20,11 @@ import java.util.regex.Pattern;
 /**
  * Adjusts the options that say what happens when a Spring listener throws, by replacing the
  * listener container's defaults with what the module configures.
+ *
+ * @param method the listening method
+ * @param listener its annotation, such as {@code @KafkaListener}
+ * @param settings one configuration of its service
+ * @param options the listener's options, which are changed in place
  */
 record ListenerErrorPolicies(
     TracedMethod method,
@@ -31,7 +36,12 @@ record ListenerErrorPolicies(
   private static final Pattern DEAD_LETTER_POLICY =
       Pattern.compile("dead-letter-exchange|x-dead-letter|delivery-limit");
 
-  /** Options become unknown where unanalyzed code or settings decide. */
+  /**
+   * Applies the policies of a listener container. Options are removed, and so become unknown, where
+   * unanalyzed code or settings decide.
+   *
+   * @param container {@code kafka}, {@code rabbit}, or else that of Spring Cloud Stream
+   */
   void apply(String container) {
     switch (container) {
       case "kafka" -> kafka();
@@ -52,6 +62,7 @@ record ListenerErrorPolicies(
 
   /** A message goes back to its queue, unless it is rejected, at once or after some retries. */
   private void rabbit() {
+    // With a configured acknowledge mode, the container's default handling may not apply either.
     if (isHandled("rabbit") || !rabbitMode().isEmpty()) {
       markCustomErrorHandler();
       if (hasDeadLetters(method)) {
@@ -66,6 +77,7 @@ record ListenerErrorPolicies(
                 code ->
                     code.calls("setDefaultRequeueRejected", 1)
                         && code.last().text().equals("false"));
+    // The message is requeued without end, unless a dead-letter policy limits its deliveries.
     if (!isRetried && !isRejected) {
       options.remove(ATTEMPTS);
       if (!hasDeadLetters(method)) {
@@ -77,6 +89,7 @@ record ListenerErrorPolicies(
     } else if (!declaresQueues()) {
       options.remove(ON_THROW, ATTEMPTS);
     } else if (!isRetried) {
+      // The message is rejected at once, and no dead-letter exchange takes it.
       options.remove(ATTEMPTS).set(ON_THROW, OnThrow.DISCARD, listener.at());
     }
   }
@@ -122,6 +135,7 @@ record ListenerErrorPolicies(
         keptBy("a dead-letter queue");
         return;
       }
+      // These settings change the default in ways that are not modeled.
       if (key.matches(".*(errorhandlerdefinition|requeuerejected|maxattempts|deadletter\\w*)")) {
         options.remove(ON_THROW, ATTEMPTS);
         return;
@@ -133,6 +147,7 @@ record ListenerErrorPolicies(
     }
   }
 
+  /** Records that a failed message is kept, in a place such as "a dead-letter queue". */
   private void keptBy(String destination) {
     options
         .remove(ATTEMPTS)
@@ -144,12 +159,20 @@ record ListenerErrorPolicies(
     options.remove(ON_THROW, ATTEMPTS).set(ERROR_HANDLER, true, listener.at());
   }
 
+  /**
+   * Whether the listener or its module customizes error handling, for all containers or for this
+   * one.
+   */
   private boolean isHandled(String container) {
     return !listener.first("errorHandler", "containerFactory").isEmpty()
         || moduleMentions("error-handling")
         || moduleMentions(container + "-error-handling");
   }
 
+  /**
+   * Whether a name in the module's code matches the pattern under this key in {@code
+   * messages.yaml}.
+   */
   private boolean moduleMentions(String patternName) {
     return ModuleVocabulary.of(method).has(MessagingAnalysisHelpers.NAMES.pattern(patternName));
   }
