@@ -21,9 +21,13 @@ import java.util.stream.Stream;
 /**
  * Java code that runs when a message arrives.
  *
+ * @param method the method that contains the code
  * @param scope the code that runs for each message
  * @param at where messages arrive
+ * @param listener the annotation that subscribes the method, such as {@code KafkaListener}; empty
+ *     if it has none
  * @param acks its own calls that acknowledge
+ * @param library the client library that delivers the messages
  */
 public record MessageConsumer(
     TracedMethod method,
@@ -62,6 +66,7 @@ public record MessageConsumer(
   }
 
   static boolean acknowledges(CallSite site) {
+    // Both the method's name and the type that it is called on, such as Channel, must fit.
     return NAMES.has("acknowledging", site.call().text())
         && NAMES.matches("acknowledgers", site.on());
   }
@@ -78,6 +83,7 @@ public record MessageConsumer(
     if (acks.isEmpty()) {
       return Optional.empty();
     }
+    // A method that takes a message as its parameter runs once for each message.
     boolean takesDelivery =
         method.method().parameters().stream()
             .anyMatch(parameter -> NAMES.matches("delivered", parameter.type()));
@@ -117,6 +123,8 @@ public record MessageConsumer(
         .callSites(site -> site.call().calls("poll") && site.is(CallSite.Context.LOOP))
         .filter(
             site ->
+                // The type is Kafka's consumer, or else the class shows Kafka by switching
+                // automatic commits on.
                 site.on().matches("(Kafka)?Consumer")
                     || KafkaPollLoops.automaticCommits(method).isPresent())
         .findFirst()
@@ -131,6 +139,7 @@ public record MessageConsumer(
 
   private static Optional<MessageConsumer> unacknowledged(TracedMethod method) {
     return method
+        // The overloads of basicConsume with two arguments have no autoAck.
         .callSites(site -> site.call().calls("basicConsume") && site.call().arguments().size() > 2)
         .map(CallSite::call)
         // Part 2 is the second argument, autoAck.
@@ -156,6 +165,7 @@ public record MessageConsumer(
   private static boolean isTemporary(TracedMethod method, AstNode subscription) {
     // Part 1 is the queue's name; queueDeclare().getQueue() names a temporary one.
     return method.dependsOnValue(subscription.part(1), part -> part.calls("getQueue"))
+        // So does a name such as "replyQueue".
         || NAMES.matches("temporary", subscription.part(1).text());
   }
 
@@ -174,9 +184,12 @@ public record MessageConsumer(
   /** The binding of Spring Cloud Stream that it listens to; empty if it has none or is unknown. */
   public String binding() {
     return listener
+        // Only Spring Cloud Stream names bindings instead of channels.
         .filter(unused -> library.hasBindings())
         .map(
             use ->
+                // A function bean listens to "NAME-in-0", and an annotated listener names its
+                // binding.
                 use.name().equals("Bean")
                     ? String.join("", composition(method)) + "-in-0"
                     : use.text("value", "target")

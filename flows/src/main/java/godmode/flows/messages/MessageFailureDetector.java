@@ -22,12 +22,17 @@ public final class MessageFailureDetector extends JavaCodeDetector {
   @Override
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
     return ConsumerDescription.all(repository).stream()
+        // Only an exception that leaves the listener reaches the container.
         .filter(it -> it.afterFailure().ending() == Handler.Ending.THROWS)
         .filter(it -> isLeftToContainer(it.consumer()))
         .flatMap(it -> flow(it).stream());
   }
 
-  /** Only Kafka's container handles the failure of a listener that acknowledges itself. */
+  /**
+   * Whether the error handling of a known listener container decides the fate of a failed message.
+   * If a listener can acknowledge or reject messages itself, only Kafka's container still handles
+   * its failure.
+   */
   private static boolean isLeftToContainer(MessageConsumer consumer) {
     return consumer
         .library()
@@ -49,6 +54,8 @@ public final class MessageFailureDetector extends JavaCodeDetector {
         .failure()
         .map(
             flow ->
+                // A flow that has all the facts for its rule ends with the outcome, by which equal
+                // findings are merged.
                 flow.complete()
                     ? handler.match(flow).groupedBy(cause(consumer, flow), start)
                     : handler.match(flow));

@@ -10,8 +10,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A client library of a broker, such as Spring Kafka, as an entry of {@code handlers.yaml}
- * describes it.
+ * A client library of a broker, such as Spring Kafka.
+ *
+ * @param entry its description in {@code handlers.yaml}; {@code any(key)} returns the values of an
+ *     optional key, which are empty if it is absent
  */
 public record MessagingLibrary(LibraryNames entry) {
   private static final List<MessagingLibrary> ALL =
@@ -65,6 +67,9 @@ public record MessagingLibrary(LibraryNames entry) {
     return entry.any("container").stream().findFirst();
   }
 
+  /**
+   * Whether the code names bindings of Spring Cloud Stream instead of the broker's own channels.
+   */
   public boolean hasBindings() {
     return !entry.any("bindings").isEmpty();
   }
@@ -87,6 +92,8 @@ public record MessagingLibrary(LibraryNames entry) {
 
   /** The same library if it can be the client of this technology of {@code effects.yaml}. */
   public MessagingLibrary usedFor(String technology) {
+    // Bindings work with any broker. Otherwise the library's broker, if it has one, must be this
+    // technology.
     return hasBindings() || broker().stream().allMatch(it -> it.startsWith(technology))
         ? this
         : OTHER;

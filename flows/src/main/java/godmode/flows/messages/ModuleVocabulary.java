@@ -21,6 +21,7 @@ final class ModuleVocabulary {
   private final Map<String, List<AstNode>> valuesByKey = new HashMap<>();
   private final Map<Pattern, Boolean> matchesByPattern = new ConcurrentHashMap<>();
 
+  /** The vocabularies of one repository, by the folder of their module. */
   private record Cache(Map<String, ModuleVocabulary> byFolder) {}
 
   private ModuleVocabulary(List<JavaType> types) {
@@ -44,7 +45,9 @@ final class ModuleVocabulary {
   }
 
   private void collect(AstNode code) {
+    // A variable contributes its type, because its own name is arbitrary.
     names.add(code.is(Kind.NAME, Kind.LOCAL) ? code.type() : code.text());
+    // The numbers are counts of arguments. Part 0 of a call is its receiver, and part 1 the key.
     if (code.calls("put", 2) || code.calls("setProperty", 2)) {
       valuesByKey
           .computeIfAbsent(code.part(1).text(), unused -> new ArrayList<>())

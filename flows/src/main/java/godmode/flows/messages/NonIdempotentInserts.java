@@ -30,6 +30,7 @@ final class NonIdempotentInserts {
   /** Whether a write inserts a row under a key that the message does not bring. */
   static boolean areMadeBy(TracedMethod from, TracedSideEffect write) {
     AstNode call = write.callSite().call();
+    // A log table is meant to get a row for each attempt.
     if (!write.effect().changesDatabase()
         || !call.calls(INSERTING)
         || MessagingAnalysisHelpers.NAMES.matches("logs", write.effect().target())) {
@@ -42,11 +43,14 @@ final class NonIdempotentInserts {
         call.arguments().isEmpty()
             ? writingMethod.receiver(write.callSite())
             : OptimisticLocking.entity(program, write.callSite());
+    // A unique constraint makes the database reject the duplicate.
     if (entity.filter(entityType -> isUnique(program, entityType)).isPresent()) {
       return false;
     }
     // An object that is stored as it is made, empty, has no key at all.
     AstNode row = call.last();
+    // If the entity's key is not found, an object that is constructed in place is taken to have a
+    // generated one.
     boolean hasGeneratedKey =
         (row.is(Kind.NEW) && row.parts().isEmpty())
             || entity
@@ -54,9 +58,10 @@ final class NonIdempotentInserts {
                 .orElse(EntityTracker.isConstructed(row));
     return haveFreshIds(from, write)
         || (hasGeneratedKey
+            // An entity with a version column is taken to be protected against a second write.
             && !OptimisticLocking.isVersioned(program, write.callSite())
             // The object is followed through one called method, such as a mapper.
-            && isMadeWithoutId(writingMethod, row, 1));
+            && isMadeWithoutId(writingMethod, row, /* remainingDepth= */ 1));
   }
 
   /**
@@ -76,6 +81,10 @@ final class NonIdempotentInserts {
                     .anyMatch(argument -> isFresh(call.in(), argument, key)));
   }
 
+  /**
+   * Whether an argument is a newly generated id, or an object that gets one as its first
+   * constructor argument or as its key property.
+   */
   private static boolean isFresh(TracedMethod method, AstNode argument, String key) {
     AstNode value = EntityTracker.value(method, argument);
     Stream<AstNode> idArguments = Stream.of(argument).filter(id -> id.name().matches("(?i).*id"));
@@ -92,6 +101,8 @@ final class NonIdempotentInserts {
         .filter(
             access ->
                 access.property().equals(key)
+                    // The write is a setter on the object's variable, or part of the builder chain
+                    // that creates it.
                     && (access.object().is(Kind.NAME, object.name()) || value.has(access.at())))
         .map(PropertyAccess::value);
   }

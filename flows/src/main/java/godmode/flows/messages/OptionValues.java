@@ -27,16 +27,24 @@ import java.util.stream.Stream;
  * and then from what its code shows.
  */
 public final class OptionValues {
+
+  /** The value of an option that the files cannot show. Such an option is left out. */
   private static final String UNKNOWN = "unknown";
 
   private final Site site;
   private final Map<HandlerOption, Setting> settingsByOption = new EnumMap<>(HandlerOption.class);
+
+  /** For each option, the advice on how to make it safe, from the column "change" of its rows. */
   private final Map<HandlerOption, String> adviceByOption = new EnumMap<>(HandlerOption.class);
 
   /**
    * Where a library is used, in one configuration.
    *
-   * @param binding of Spring Cloud Stream; empty for other libraries
+   * @param method the method that consumes or sends
+   * @param settings the Spring settings of its application
+   * @param listener the method's listener annotation; empty if it has none
+   * @param binding the name of the Spring Cloud Stream binding; empty for other libraries
+   * @param at the place to cite for an option that nothing configures
    */
   public record Site(
       TracedMethod method,
@@ -56,15 +64,24 @@ public final class OptionValues {
         decidedOptions.add(option);
         row.any("change").forEach(change -> adviceByOption.put(option, change));
       } else if (decidedOptions.contains(option)) {
+        // A later row still supplies the advice if the deciding one has none.
         row.any("change").forEach(change -> adviceByOption.putIfAbsent(option, change));
       }
     }
   }
 
+  /**
+   * Whether a row takes its value from a Spring setting, from a property that the code puts into a
+   * map, or from an attribute of the listener.
+   */
   private static boolean readsConfiguration(LibraryNames row) {
     return Stream.of("settings", "puts", "attributes").anyMatch(it -> !row.any(it).isEmpty());
   }
 
+  /**
+   * Whether the module has what a row requires, if anything: a dependency, a version, and a name
+   * that occurs in the code.
+   */
   private boolean holds(LibraryNames row) {
     return MessagingLibrary.isBuiltWith(site.method(), row)
         && (!row.tables().contains("versions") || hasVersion(row.table("versions")))
@@ -87,6 +104,10 @@ public final class OptionValues {
         .orElse(false);
   }
 
+  /**
+   * Takes the value of an option from a row, and returns whether the row gives one. A row that
+   * reads the configuration gives none if nothing is configured.
+   */
   private boolean decide(HandlerOption option, LibraryNames row) {
     Optional<StringValue> configured = configuredValue(row);
     Optional<String> value =
@@ -99,7 +120,9 @@ public final class OptionValues {
         .ifPresent(
             it ->
                 settingsByOption.put(
-                    option, new Setting(option, it, configured.isEmpty(), "", at)));
+                    option,
+                    new Setting(
+                        option, it, /* isDefault= */ configured.isEmpty(), /* change= */ "", at)));
     return value.isPresent();
   }
 
@@ -134,6 +157,11 @@ public final class OptionValues {
                     firstValue.at()));
   }
 
+  /**
+   * Translates a configured text into the value of the option. A row has one fixed "value" for any
+   * text, or a table of "values", or else takes the text as a number. The result is empty if the
+   * table lacks the text.
+   */
   private static Optional<String> optionValue(LibraryNames row, String configured) {
     String text = configured.strip().toLowerCase(Locale.ROOT);
     if (!row.any("value").isEmpty()) {
@@ -153,7 +181,8 @@ public final class OptionValues {
   /** Sets an option to a value that the code or a setting states. */
   public OptionValues set(HandlerOption option, Object value, SourceLocation at) {
     String text = value instanceof Enum<?> constant ? EnumSpelling.of(constant) : value.toString();
-    settingsByOption.put(option, new Setting(option, text, false, "", at));
+    settingsByOption.put(
+        option, new Setting(option, text, /* isDefault= */ false, /* change= */ "", at));
     return this;
   }
 

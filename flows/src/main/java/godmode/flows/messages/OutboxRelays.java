@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /**
  * A database write and a message send in one method, with checks for the mechanisms that recover
  * from a crash between them: an outbox that a job relays, or a redelivery.
+ *
+ * <p>The {@code first()} of an effect is the call in the method itself that leads to it, and the
+ * {@code target()} of a database effect is the type of its rows.
  */
 record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffect send) {
   private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
@@ -35,6 +38,8 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
             .map(method::other)
             .anyMatch(
                 job ->
+                    // Either the job runs this very method and retries unsent rows, or it is a
+                    // separate relay.
                     (methodAndCallers.contains(job.method()) && findsUnsent(job))
                         || sendsAgain(job));
   }
@@ -58,6 +63,8 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
       boolean isMarkedLate =
           method.isBefore(send.first(), mark.first())
               || mark.callSite().call().text().matches("(?i).*(try|tries|attempt|times).*");
+      // In a transaction, any write is rolled back by a crash. Otherwise the mark must be on the
+      // same rows, and must not hide them before the send.
       if ((isTransactional || (isMarkedLate && mark.effect().target().equals(rowType)))
           && readsFirst(job, mark.effect().target())) {
         return true;
@@ -67,6 +74,7 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
     // A constant such as PENDING that both methods use is taken for the mark that the job filters
     // on.
     return readsFirst(job, rowType)
+        // Within one method, every constant would match itself.
         && !job.method().equals(writer)
         && job.any(
             node -> node.text().matches("[A-Z][A-Z_]{2,}") && writer.body().mentions(node.text()));
@@ -80,6 +88,7 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
     boolean areEvents = rowType.matches(".*Events?(Entity)?");
     Predicate<CallSite> readsDestination =
         site -> site.call().any(node -> node.calls(NAMES.pattern("addresses")));
+    // The row must be stored before the send, or a crash between them would leave nothing to relay.
     return method.isBefore(write.first(), send.first())
         && readsFirst(job, rowType)
         && job.normalEffects(effect -> effect.is(SideEffect.Kind.PUBLISH)).stream()
@@ -89,6 +98,7 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
                         || (areEvents && jobSend.callSite().equals(send.callSite())));
   }
 
+  /** Whether a job reads rows of this type before it sends anything. */
   private static boolean readsFirst(TracedMethod job, String rowType) {
     return job.tracedEffects().stream()
         .map(TracedSideEffect::effect)
@@ -99,6 +109,8 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
   /** Whether only messages start the method, and a second delivery does the work once and whole. */
   boolean isCompletedByRedelivery() {
     return isRedelivered(method, MAX_CALLER_DEPTH)
+        // The write must be harmless to repeat, or else this method or a caller must detect the
+        // duplicate.
         && (!new RedeliveryEffects(method, write).repeats()
             || method.withCallers(MAX_CALLER_DEPTH).stream()
                 .flatMap(
@@ -111,6 +123,10 @@ record OutboxRelays(TracedMethod method, TracedSideEffect write, TracedSideEffec
                             && redelivery.isDeduplicated()));
   }
 
+  /**
+   * Whether a method is a listener or is called only by listeners, so that a redelivery runs it
+   * again.
+   */
   private static boolean isRedelivered(TracedMethod method, int remainingDepth) {
     List<TracedMethod> callers = remainingDepth == 0 ? List.of() : method.callers();
     return !stopsAtOwnWrite(method)

@@ -40,6 +40,7 @@ public final class RedeliveryDetector extends JavaCodeDetector {
 
   /** Adds the step that computes a stored number from its old value. */
   private static TracedEffect withSum(TracedMethod method, TracedEffect effect) {
+    // The IDEMPOTENT option is present only on a traced call that a redelivery repeats.
     if (effect.call().isEmpty()
         || effect.effect().options().get(HandlerOption.IDEMPOTENT).isEmpty()) {
       return effect;

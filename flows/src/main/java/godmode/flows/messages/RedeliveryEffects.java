@@ -39,12 +39,14 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
 
   /** The effects that a method repeats on each delivery. */
   public static Stream<RedeliveryEffects> repeated(TracedMethod method) {
+    // These are all effects, except those that occur only after a failure.
     return method.normalEffects(effect -> true).stream()
         .map(event -> new RedeliveryEffects(method, event))
         .filter(RedeliveryEffects::repeats);
   }
 
   boolean repeats() {
+    // "repeating" matches the calls that send an SMS or start a process each time.
     return event.effect().is(SideEffect.Kind.MAIL)
         || event.callSite().call().calls(NAMES.pattern("repeating"))
         || NonIdempotentInserts.areMadeBy(from, event)
@@ -69,6 +71,8 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
     List<TracedMethod> path = event.effect().changesDatabase() ? from.path(event) : List.of();
     for (int i = path.size() - 1; i >= 0; i--) {
       for (ReadModifyWrite update : ReadModifyWrite.in(path.get(i))) {
+        // A version counter may grow twice without harm. In a calling method, the update counts
+        // only if it is written through the call that leads to this effect.
         if (!update.isVersion()
             && (i == path.size() - 1 || update.written().equals(event.callSites().get(i).call()))) {
           return Optional.of(update.computed());
@@ -82,6 +86,7 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
   public boolean isDeduplicated() {
     // Updating a row or contacting a user needs a lookup anyway, which detects no duplicate.
     boolean needsLookupAnyway = increasesNumber() || event.effect().is(SideEffect.Kind.MAIL);
+    // A lookup cannot find an earlier row if each delivery generates a new id.
     boolean doesAnyLookupCount =
         !needsLookupAnyway && !NonIdempotentInserts.haveFreshIds(from, event);
     Predicate<AstNode> isKeyedLookup =
@@ -91,6 +96,8 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
       if (method.anyCallSite(site -> marks(site) || (doesAnyLookupCount && isLookup(method, site)))
           || CallBranches.runsOnlyIfAbsent(method, call.code(), isKeyedLookup)
           || isTakenOut(method, call.code())
+          // Where a lookup proves nothing, a test of the row's status can still show that the work
+          // is done.
           || (needsLookupAnyway && asksForState(method))) {
         return true;
       }
@@ -103,9 +110,11 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
    * call has an effect, or its result is used.
    */
   private static boolean marks(CallSite site) {
+    // "claims" lists methods such as setIfAbsent, and "marks" matches names such as isProcessed.
     return site.call().calls(NAMES.all("claims"))
         || (site.call().calls(NAMES.pattern("marks"))
             && (site.effect().isPresent()
+                // The result is used, and the called method is one of the repository.
                 || (site.is(CallSite.Context.USED) && !site.targets().isEmpty())));
   }
 
@@ -132,6 +141,8 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
       boolean filtersOnState =
           !call.arguments().isEmpty()
               && (call.calls(JAVA_STATE_FILTER)
+                  // A query builder takes the column as its first argument (part 1), and "progress"
+                  // matches names such as "status".
                   || (call.text().matches("eq|in|where")
                       && NAMES.matches("progress", call.part(1).text())));
       if (filtersOnState
@@ -143,6 +154,7 @@ public record RedeliveryEffects(TracedMethod from, TracedSideEffect event) {
     return method.body().all(Kind.IF).stream()
         .flatMap(choice -> choice.part(0).all(code -> code.is(Kind.CALL, Kind.FIELD)).stream())
         .filter(read -> NAMES.matches("progress", read.text()))
+        // A status that is read from a parameter belongs to the message, not to a stored row.
         .anyMatch(read -> method.parameter(read.root(Kind.CALL, Kind.FIELD).text()) < 0);
   }
 

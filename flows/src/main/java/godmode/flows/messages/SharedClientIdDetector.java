@@ -31,7 +31,9 @@ public final class SharedClientIdDetector extends JavaCodeDetector {
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     List<CodeFlowMatch> flows = new ArrayList<>();
     for (AstNode put : method.all(code -> code.calls("put", 2) || code.calls("setProperty", 2))) {
+      // Part 0 of a call is its receiver, and part 1 the key.
       if (TRANSACTIONAL_ID_KEYS.contains(put.part(1).text())) {
+        // A string with parts is composed of other values, which may differ between instances.
         boolean isLiteral = put.last().is(Kind.TEXT) && put.last().parts().isEmpty();
         CodeFlowMatch flow =
             method.flow(CodeFlowKind.CLIENT_IDENTITY, "{} sets the transactional id", put);

@@ -18,7 +18,9 @@ import java.util.Optional;
 /**
  * An effect of a handler, with the path through the code that leads to it.
  *
+ * @param effect what the handler does outside its process, described independently of the language
  * @param call the traced call; empty for an acknowledgment, or work that was not recognized
+ * @param steps the places in the code that lead from the handler to the effect
  */
 public record TracedEffect(
     Effect effect, Optional<TracedSideEffect> call, List<CodeFlowStep> steps) {
@@ -35,15 +37,16 @@ public record TracedEffect(
     Effect effect =
         new Effect(
             kind,
-            "",
-            "",
-            true,
+            /* target= */ "",
+            /* route= */ "",
+            /* awaited= */ true,
             OnError.PASSED,
             sideEffect.target(),
             HandlerOptions.NONE,
             call.last().type().nameOf(call.last().member()),
             call.callSite().call().at());
     TracedEffect traced = new TracedEffect(effect, Optional.of(call), call.steps());
+    // A write also records the table or entity that it changes.
     return kind == EffectKind.WRITE
         ? traced.with(HandlerOption.CHANGES, sideEffect.target())
         : traced;
@@ -53,14 +56,25 @@ public record TracedEffect(
   public static TracedEffect of(
       EffectKind kind, TracedMethod method, SourceLocation at, List<CodeFlowStep> steps) {
     Effect effect =
-        new Effect(kind, "", "", true, OnError.UNKNOWN, "", HandlerOptions.NONE, method.name(), at);
+        new Effect(
+            kind,
+            /* target= */ "",
+            /* route= */ "",
+            /* awaited= */ true,
+            OnError.UNKNOWN,
+            /* library= */ "",
+            HandlerOptions.NONE,
+            method.name(),
+            at);
     return new TracedEffect(effect, Optional.empty(), steps);
   }
 
   /** The same effect with one more option. */
   public TracedEffect with(HandlerOption option, Object value) {
     List<Setting> settings = new ArrayList<>(effect.options().settings());
-    settings.add(new Setting(option, value.toString(), false, "", effect.at()));
+    settings.add(
+        new Setting(
+            option, value.toString(), /* isDefault= */ false, /* change= */ "", effect.at()));
     return with(effect.awaited(), effect.onError(), new HandlerOptions(settings), steps);
   }
 
@@ -87,6 +101,6 @@ public record TracedEffect(
 
   /** The same effect, for which nothing waits, as these steps show. */
   TracedEffect handedOff(List<CodeFlowStep> path) {
-    return with(false, effect.onError(), effect.options(), path);
+    return with(/* awaited= */ false, effect.onError(), effect.options(), path);
   }
 }

@@ -9,7 +9,16 @@ import godmode.flows.CodeFlowMatch;
 import godmode.flows.TracedMethod;
 import java.util.List;
 
-/** A handler in Java with the steps to its parts, which the findings about it cite. */
+/**
+ * A handler in Java, which is the code that a request, a message or a schedule starts, with the
+ * places that findings about it cite.
+ *
+ * @param trigger what starts it
+ * @param start the steps that lead from the trigger into the method
+ * @param effects what it does outside its process, in order; a {@code position} is an index into
+ *     this list
+ * @param ending what it does with a message whose work fails
+ */
 record TracedHandler(
     TracedMethod method,
     Handler.Trigger trigger,
@@ -24,7 +33,7 @@ record TracedHandler(
   HandlerFlows flows() {
     List<Handler.Effect> described = effects.stream().map(TracedEffect::effect).toList();
     return new HandlerFlows(
-        new Handler("", method.name(), trigger, described, ending.described()), this);
+        new Handler(/* owner= */ "", method.name(), trigger, described, ending.described()), this);
   }
 
   CodeFlowMatch match(HandlerFlow flow) {

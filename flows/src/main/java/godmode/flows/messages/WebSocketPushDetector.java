@@ -34,8 +34,11 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class WebSocketPushDetector extends JavaCodeDetector {
   private static final LibraryNames NAMES = MessagingAnalysisHelpers.NAMES;
+
+  /** The interfaces of classes that receive messages from a broker. */
   private static final Set<String> SUBSCRIBERS =
       LibraryNames.of("listeners.yaml").all("subscribers");
+
   private static final Pattern COLLECTION =
       Pattern.compile("\\w*(Map|List|Set|Queue|Collection)<.*");
   private static final int MAX_CALLER_DEPTH = 4;
@@ -47,7 +50,8 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
   /**
    * An object that holds the connections of one process only.
    *
-   * @param says the step that describes it in a finding
+   * @param name what a finding calls it, such as the type of a field
+   * @param says the text of the step that describes it in a finding
    */
   private record Holder(String name, String says, SourceLocation at) {}
 
@@ -78,6 +82,7 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
               broker.code().at());
       program.inModule(type.folder()).stream()
           .flatMap(other -> TracedMethod.in(repository, other))
+          // "stomp" lists the types that send to the broker, such as SimpMessagingTemplate.
           .flatMap(method -> push(method, holder, callSite -> NAMES.has("stomp", callSite.on())))
           // With a broker relay, an external broker reaches all processes.
           .limit(type.any(code -> code.calls("enableStompBrokerRelay")) ? 0 : 1)
@@ -103,6 +108,7 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
 
   private static boolean broadcasts(CallSite callSite) {
     return NAMES.has("broadcasting", callSite.call().text())
+        // A send to a single client, as in getClient(id).sendEvent(…), is no broadcast.
         && !callSite.call().any(code -> code.calls("getClient"))
         && callSite.receiver().stream()
             .flatMap(receiverType -> receiverType.fullNames().stream())
@@ -120,6 +126,8 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
    * Hibernate session is not one.
    */
   private static boolean isConnection(Program program, JavaType owner, String name) {
+    // A Session without an import of its own, which comes from a wildcard, is taken for that of
+    // WebSocket.
     boolean isWebSocketSession =
         name.equals("Session")
             && owner.imports().getOrDefault(name, "websocket").contains("websocket");
@@ -159,6 +167,8 @@ public final class WebSocketPushDetector extends JavaCodeDetector {
   private static Optional<CodeFlowMatch> pathFromRequest(
       TracedMethod method, int remainingDepth, Set<Method> visited, CodeFlowMatch flow) {
     Method declaration = method.method();
+    // "spoken" lists the annotations of methods that receive one user's message, such as OnMessage.
+    // isAwaited() recognizes the mapping of a request.
     if (declaration.has(NAMES.all("spoken"))
         || declaration.name().matches("handle(Text|Binary)?Message")
         || declaration.annotations().stream().anyMatch(HttpMappings::isAwaited)) {

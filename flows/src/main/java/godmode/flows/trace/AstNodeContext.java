@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 /**
  * A syntax node with its enclosing context.
  *
- * @param method for a field initializer, a synthetic method with the field's name
+ * @param type the type that contains the node
+ * @param method the method that contains it; for a field initializer, a synthetic method with the
+ *     field's name
+ * @param code the node itself
  */
 public record AstNodeContext(JavaType type, Method method, AstNode code) {
   /** The nodes in the fields and methods of a type that match a predicate. */
@@ -27,9 +30,9 @@ public record AstNodeContext(JavaType type, Method method, AstNode code) {
   private static Method asMethod(JavaType.Variable field) {
     return new Method(
         field.name(),
-        List.of(),
+        /* parameters= */ List.of(),
         field.type(),
-        true,
+        /* isPrivate= */ true,
         field.isStatic(),
         field.annotations(),
         field.value(),

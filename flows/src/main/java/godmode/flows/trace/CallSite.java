@@ -10,9 +10,10 @@ import java.util.function.Predicate;
 /**
  * One call in a method.
  *
- * @param effect its direct effect
- * @param targets the repository methods that it invokes
- * @param receiver the type it is called on
+ * @param call the syntax node of the call, or of the creation of an object
+ * @param effect what the call itself does outside the process, such as a database write
+ * @param targets the methods in the analyzed code that it invokes
+ * @param receiver the type it is called on; empty if that is unknown
  * @param statement the enclosing statement
  * @param context its position in the method's control flow
  */
@@ -53,6 +54,7 @@ public record CallSite(
 
   /** Whether its result is used. */
   public boolean isResultUsed() {
+    // A call that is not a statement of its own is part of an expression, which takes its result.
     return is(Context.USED) || !statement.equals(call);
   }
 

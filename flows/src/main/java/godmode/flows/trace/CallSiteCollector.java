@@ -22,7 +22,10 @@ public final class CallSiteCollector {
   private final ExpressionTypes types;
   private final CallTargets targets;
   private final SideEffectResolver effects;
+
+  /** Determines which thread runs a lambda or a method reference. */
   private final LambdaThreadResolver functions;
+
   private final List<CallSite> callSites = new ArrayList<>();
 
   private CallSiteCollector(ExpressionTypes types, AstNode body) {
@@ -41,6 +44,8 @@ public final class CallSiteCollector {
   /** Interfaces that a framework implements by calls to another process. */
   public static boolean isClient(JavaType type) {
     return type.isInterface()
+        // An annotation on the interface or on one of its methods shows it. Micronaut's Client has
+        // so general a name that its import is checked too.
         && (type.has(CLIENTS.all("requesting"))
             || (type.has("Client") && type.imports("io.micronaut.http.client."))
             || type.methods().stream().anyMatch(method -> method.has(CLIENTS.all("requests"))));
@@ -51,10 +56,13 @@ public final class CallSiteCollector {
       case BLOCK, SYNCHRONIZED, METHOD, TRY ->
           code.parts().forEach(part -> statement(part, context));
       case IF -> {
+        // Part 0 is the condition, which is a statement of its own and uses the result of its
+        // calls.
         visit(code.part(0), code.part(0), with(context, Context.USED));
         code.branches().forEach(part -> statement(part, context));
       }
       case LOOP -> {
+        // The last part of a loop is its body.
         List<AstNode> head = code.parts().subList(0, code.parts().size() - 1);
         head.forEach(part -> visit(part, part, with(context, Context.USED)));
         statement(code.last(), with(context, Context.LOOP));
@@ -92,6 +100,9 @@ public final class CallSiteCollector {
     Set<Context> argumentContext = with(context, Context.USED);
     Optional<TypeReference> receiver = types.receiver(call);
     String receiverName = receiver.map(TypeReference::simple).orElse("");
+    // The call decides how its arguments run: on a thread pool, in a transaction ("templates"),
+    // once for each element ("each", such as forEach), or only after a failure ("failed", such as
+    // exceptionally).
     if (functions.isPool(receiver, call)) {
       argumentContext = with(context, Context.ASYNC);
     } else if (WORDS.has("templates", receiverName) && call.text().startsWith("execute")) {
@@ -127,13 +138,17 @@ public final class CallSiteCollector {
     Optional<JavaType> receiverType = receiver.flatMap(types.program()::resolve);
     Optional<SideEffect> effect =
         effects.of(call, receiver, statement, context.contains(Context.USED));
+    // A call with a known effect is not followed any further.
     List<Declared<JavaType.Method>> invokedMethods =
         effect.isPresent() || receiver.isEmpty() ? List.of() : targets.of(call, receiver.get());
+    // A type of the analyzed code can inherit the method from a library, as a Spring Data
+    // repository inherits save().
     if (effect.isEmpty() && receiverType.isPresent() && invokedMethods.isEmpty()) {
       effect = effects.inherited(receiverType.get(), call, statement);
     }
 
     boolean isOnThreadPool = functions.isPool(receiver, call);
+    // A thread pool runs the run() or call() method of its argument.
     invokedMethods = isOnThreadPool ? targets.tasks(call) : invokedMethods;
     Set<Context> callContext = isOnThreadPool ? with(context, Context.ASYNC) : context;
     callSites.add(
@@ -152,6 +167,7 @@ public final class CallSiteCollector {
             ? targets.tasks(code)
             : program
                 .resolve(createdType)
+                // Constructors are named "new", and the parts of the node are the arguments.
                 .map(declaredType -> program.methods(declaredType, "new", code.parts().size()))
                 .orElse(List.of());
     callSites.add(

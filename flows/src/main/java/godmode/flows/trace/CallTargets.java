@@ -13,7 +13,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Finds the methods of the repository that the calls in a body run. */
+/**
+ * Finds the methods of the analyzed repository that the calls in a body run.
+ *
+ * @param types the types of the expressions in the body
+ * @param body the body of the calling method
+ */
 record CallTargets(ExpressionTypes types, AstNode body) {
 
   /** With more possible targets, it is too uncertain which one runs. */
@@ -45,6 +50,7 @@ record CallTargets(ExpressionTypes types, AstNode body) {
                   program().methods(repositoryType.get(), call.text(), argumentCount),
                   receiverType));
     }
+    // The receiver is a library's interface, which the analyzed code may implement.
     List<Declared<JavaType.Method>> implementations =
         program().implementations(receiverType, call.text(), argumentCount);
     if (implementations.isEmpty() || isChosenByRegistry(implementations, receiverType)) {
@@ -73,6 +79,8 @@ record CallTargets(ExpressionTypes types, AstNode body) {
                 eventTypeNames.contains(
                     new TypeReference(listener.member().parameters().get(0).type(), listener.type())
                         .simple()))
+        // An asynchronous listener does not run within the call, and a disabled one does not run at
+        // all.
         .filter(listener -> !program().disabledCode().runsAsync(listener.type(), listener.member()))
         .filter(listener -> !program().disabledCode().hasDisabledListeners(listener.type()))
         .toList();
@@ -85,7 +93,7 @@ record CallTargets(ExpressionTypes types, AstNode body) {
       for (TypeReference supertype : taskType.map(program()::supertypeRefs).orElse(List.of())) {
         String runMethodName = WORDS.table("tasks").get(supertype.simple());
         if (runMethodName != null) {
-          return program().methods(taskType.get(), runMethodName, 0);
+          return program().methods(taskType.get(), runMethodName, /* arguments= */ 0);
         }
       }
     }
@@ -138,6 +146,10 @@ record CallTargets(ExpressionTypes types, AstNode body) {
             .anyMatch(i -> !firstArguments.get(i).simple().equals(secondArguments.get(i).simple()));
   }
 
+  /**
+   * Whether a type argument is a real type. One that is neither imported nor declared in the
+   * analyzed code may be a type parameter.
+   */
   private boolean isKnown(TypeReference argument) {
     return argument.isImported() || program().resolve(argument).isPresent();
   }
@@ -174,6 +186,10 @@ record CallTargets(ExpressionTypes types, AstNode body) {
     return targets.stream().filter(target -> score.apply(target.type()) == highestScore).toList();
   }
 
+  /**
+   * Returns the length of the folder path that the file of a target has in common with the
+   * caller's.
+   */
   private int sharedFolderLength(JavaType targetType) {
     String path = targetType.at().file();
     return path.lastIndexOf('/', TypeNameResolver.common(path, types.type().at().file()) - 1);
@@ -192,12 +208,15 @@ record CallTargets(ExpressionTypes types, AstNode body) {
     return body.ancestors(call).stream()
         .filter(
             outer ->
+                // The call is in a for-each loop over this variable, or in a lambda with this
+                // parameter that is given to a method such as forEach.
                 outer.is(AstNode.Kind.LOOP, "each")
                     ? outer.part(0).text().equals(element)
                     : outer.calls(WORDS.all("each"))
                         && outer.last().is(AstNode.Kind.LAMBDA, element))
         .flatMap(
             outer ->
+                // The iterated expression is traced back to the field at its root.
                 field(outer.part(0).root(AstNode.Kind.LOCAL, AstNode.Kind.UNARY, AstNode.Kind.CALL))
                     .stream())
         .anyMatch(

@@ -109,12 +109,12 @@ public final class CallTracer {
   /** The effects of a method, in execution order. */
   public List<TracedSideEffect> effects(Declared<Method> method) {
     return effectsByMethod.computeIfAbsent(
-        method.member(), unused -> new Trace(DEPTH_MAX, 1).from(method));
+        method.member(), unused -> new Trace(DEPTH_MAX, /* privateCallCost= */ 1).from(method));
   }
 
   /** The same, plus those one call further away. Calls within a class add no distance. */
   public List<TracedSideEffect> distantEffects(Declared<Method> method) {
-    return new Trace(DISTANT_MAX, 0).from(method);
+    return new Trace(DISTANT_MAX, /* privateCallCost= */ 0).from(method);
   }
 
   /** One search for the effects of a method, and how far it has come. */
@@ -133,10 +133,17 @@ public final class CallTracer {
     }
 
     List<TracedSideEffect> from(Declared<Method> method) {
-      follow(method, InfeasibleBranches.NOTHING, maxDepth, false);
+      follow(method, InfeasibleBranches.NOTHING, maxDepth, /* async= */ false);
       return List.copyOf(effects);
     }
 
+    /**
+     * Collects the effects of a method and of those that it calls.
+     *
+     * @param infeasibleBranches the branches that cannot run, given the constant arguments of this
+     *     call
+     * @param async whether a call on the path to the method has switched to another thread
+     */
     private void follow(
         Declared<Method> method,
         InfeasibleBranches infeasibleBranches,
@@ -165,6 +172,8 @@ public final class CallTracer {
               target,
               infeasibleBranches.by(site.call(), called),
               remainingDepth - (called.isPrivate() ? privateCallCost : 1),
+              // An annotation such as Async moves the called method to another thread, unless it is
+              // disabled.
               isCallAsync || program.disabledCode().runsAsync(target.type(), called));
         }
         callStack.remove(callStack.size() - 1);

@@ -20,7 +20,11 @@ public final class ExpressionTypes {
   private static final String MAPPER = "baseMapper";
 
   private final Program program;
+
+  /** The class that declares the method. */
   private final JavaType type;
+
+  /** The types of the method's parameters and local variables, by name. */
   private final Map<String, TypeReference> variables = new HashMap<>();
 
   ExpressionTypes(Program program, JavaType type, JavaType.Method method) {
@@ -51,6 +55,8 @@ public final class ExpressionTypes {
 
   /** Visits the receiver first, because its lambda produces the input of the next one. */
   private void declareAll(AstNode code) {
+    // The first part of a call is its receiver, and that of a declaration its value, from which the
+    // type may be inferred.
     int leadingParts =
         code.is(AstNode.Kind.CALL, AstNode.Kind.LOCAL) && !code.parts().isEmpty() ? 1 : 0;
     code.parts().subList(0, leadingParts).forEach(this::declareAll);
@@ -93,6 +99,8 @@ public final class ExpressionTypes {
         return Optional.of(new TypeReference(enclosing.name(), enclosing));
       }
     }
+    // Otherwise the method is imported statically, by its name or with a wildcard, or else it is
+    // inherited.
     String imported = type.imports().getOrDefault(call.text(), "");
     return imported.contains(".")
         ? Optional.of(reference(imported.substring(0, imported.lastIndexOf('.'))))
@@ -114,6 +122,7 @@ public final class ExpressionTypes {
 
   /** The type of an expression. */
   public Optional<TypeReference> typeOf(AstNode code) {
+    // A declaration and a class literal also carry a type, but that is not the type of their value.
     if (!code.type().isEmpty() && !code.is(AstNode.Kind.LOCAL, AstNode.Kind.CLASS)) {
       return Optional.of(reference(code.type())); // an instantiation or a cast
     }
@@ -185,6 +194,7 @@ public final class ExpressionTypes {
     } else if (!isHolder(receiverType)) {
       return Optional.of(LibrarySideEffects.result(receiverType, call.text()));
     }
+    // "taking" lists the methods that return one element of a container.
     return call.calls(WORDS.all("taking"))
         ? receiverType.element()
         // Most methods of a container, such as filter, return one with the same elements.
@@ -196,10 +206,14 @@ public final class ExpressionTypes {
     if (call.arguments().size() != 1) {
       return Optional.empty();
     } else if (call.calls(WORDS.all("wrapping"))) {
+      // Methods such as Optional.of and Mono.just make a container of their argument.
       return typeOf(call.last())
+          // An array is spread into its elements, as by Stream.of, so it is not the element itself.
           .filter(element -> !element.isArray())
           .map(element -> element.in(receiverType.simple()));
     }
+    // Methods such as map and flatMap replace the elements. The function of flatMap returns a
+    // container itself.
     return call.calls(WORDS.all("mapping"))
         ? resultOfFunction(call.last(), receiverType)
             .map(mapped -> isHolder(mapped) ? mapped : mapped.in(receiverType.simple()))
@@ -214,7 +228,7 @@ public final class ExpressionTypes {
           typeOf(function.last())
               .map(TypeReference::simple)
               .equals(holder.element().map(TypeReference::simple));
-      return result(call(function, isCalledOnElement ? 0 : 1));
+      return result(call(function, /* count= */ isCalledOnElement ? 0 : 1));
     } else if (!function.is(AstNode.Kind.LAMBDA)) {
       return Optional.empty();
     }
@@ -243,6 +257,8 @@ public final class ExpressionTypes {
       return property;
     } else if (RepositoryInterfaces.isStore(program, repositoryType)
         || RepositoryInterfaces.isService(program, repositoryType)) {
+      // A repository, or a service class of MyBatis-Plus, inherits methods that return its entity.
+      // Their names tell the container.
       boolean returnsList = call.text().matches("(findAll|selectList|list).*");
       return RepositoryInterfaces.entity(program, repositoryType)
           .map(
