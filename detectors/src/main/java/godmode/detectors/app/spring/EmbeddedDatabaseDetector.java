@@ -32,6 +32,7 @@ public final class EmbeddedDatabaseDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // Each entry is the configuration of one application in one environment.
     List<ApplicationProfile> profiles = ApplicationProfiles.of(repository);
     Set<String> modulesWithEmbeddedProfile = new HashSet<>();
     Set<String> modulesWithOtherProfile = new HashSet<>();
@@ -41,7 +42,8 @@ public final class EmbeddedDatabaseDetector implements Detector {
                 .add(profile.module().id()));
     for (ApplicationProfile profile : profiles) {
       String moduleId = profile.module().id();
-      // Only deployed configurations are reported, and only if some profile embeds a database.
+      // A configuration with a base is only a Spring profile that no deployment activates, so it is
+      // skipped. So is a module that embeds a database in none of its configurations.
       if (profile.base().isPresent() || !modulesWithEmbeddedProfile.contains(moduleId)) {
         continue;
       }
@@ -61,7 +63,11 @@ public final class EmbeddedDatabaseDetector implements Detector {
     }
   }
 
-  /** Without an address, Spring Boot starts the embedded database, even beside other drivers. */
+  /**
+   * Whether an application with a relational starter runs its database in its own process. The data
+   * source URL decides if there is one. If no setting holds any database URL, Spring Boot starts an
+   * embedded database on the class path, such as H2, even beside other drivers.
+   */
   private static boolean isEmbedded(ApplicationProfile profile) {
     return profile.module().dependsOn(ErasedDataDetector.RELATIONAL)
         && ErasedDataDetector.first(profile, ErasedDataDetector.URLS)

@@ -24,6 +24,8 @@ public final class UnanalyzedModuleDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     SourceLanguage languages = SourceLanguage.of(repository);
     for (Module module : Modules.of(repository).startable()) {
+      // The language is the same in every deployment, so the evidence names no particular
+      // environment.
       Evidence.Source source =
           new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT);
       languages
