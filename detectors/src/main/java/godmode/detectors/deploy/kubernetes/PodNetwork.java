@@ -18,8 +18,13 @@ import java.util.Optional;
 
 /** Resolves the addresses of one set of Kubernetes objects: Services, pods and Ingress hosts. */
 final class PodNetwork implements Network {
+
+  /** Converts between workloads and the platform-neutral units that other detectors use. */
   private final WorkloadUnits units;
+
+  /** Looks up the Services and workloads that a host name leads to. */
   private final ObjectReferenceResolver references;
+
   private final ParsedRepository repository;
   private final TechnologyLookup catalog;
 
@@ -50,6 +55,7 @@ final class PodNetwork implements Network {
   public List<DeployedUnit> peersAt(DeployedUnit member, String host) {
     // The first label of a host name is that of the Service or the pod.
     String label = host.replaceFirst("\\..*$", "");
+    // If the member is itself behind that Service, the name stands for all members.
     return references.isBehind(units.workload(member), label)
         ? references.allBehind(label).stream().map(units::unit).toList()
         : unitAt(host).or(() -> unitAt(label)).stream().toList();
@@ -64,6 +70,8 @@ final class PodNetwork implements Network {
 
   private Optional<AddressedHost.Destination> destination(
       Workload client, RawSetting setting, Address address) {
+    // A public host name leads to the Service behind its Ingress. Otherwise "db.shop.svc" is
+    // shortened to "db". knows() tells whether the repository defines that name.
     String name =
         IngressHostNames.of(repository)
             .service(address.host(), setting.value())
@@ -101,6 +109,12 @@ final class PodNetwork implements Network {
     return references.namespace(host.address().host());
   }
 
+  /**
+   * Whether the client may never use the address: it only shares a ConfigMap with other programs,
+   * or its code ignores the variable.
+   *
+   * @param addressedHosts all hosts that the client addresses
+   */
   @Override
   public boolean isUnproven(
       DeployedUnit client, AddressedHost host, List<AddressedHost> addressedHosts) {
@@ -121,15 +135,18 @@ final class PodNetwork implements Network {
   /** Pods are independent servers if all their configuration is known and none of it joins them. */
   @Override
   public Discovery discovery(DeployedUnit unit) {
+    // joining() is the place of a setting through which the members find each other.
     PodConfigurationText configuration = PodConfigurationText.of(units.workload(unit), references);
     Optional<SourceLocation> joining = configuration.joining();
     return new Discovery(
         configuration.texts().stream()
-            .map(text -> new RawSetting("", text.text(), text.at()))
+            .map(text -> new RawSetting(/* key= */ "", text.text(), text.at()))
             .toList(),
         Optional.of(
                 ObservedValue.byDefault(
                     Attributes.JOINED, joining.isPresent(), joining.orElse(unit.at())))
+            // "Not joined" is stated only for a store, and only if no part of its configuration is
+            // missing.
             .filter(
                 joined ->
                     joined.value() || (configuration.isComplete() && unit.product().isStateful())));

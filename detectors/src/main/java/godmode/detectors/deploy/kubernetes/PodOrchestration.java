@@ -29,6 +29,7 @@ final class PodOrchestration {
   static Orchestration of(
       Workload workload, ObjectReferenceResolver references, DisruptionBudgetIndex budgets) {
     PodOrchestration pods = new PodOrchestration(workload, references);
+    // A workload is served if a Service sends it requests. Only then can a probe hold traffic back.
     boolean isServed = !workload.isJob() && references.isServed(workload);
     return new Orchestration(
         Orchestrator.KUBERNETES,
@@ -46,6 +47,10 @@ final class PodOrchestration {
             .toList());
   }
 
+  /**
+   * Whether an autoscaler controls a workload that keeps no data, neither as a known store nor on a
+   * volume.
+   */
   private boolean isScaledService() {
     return autoscaler.isPresent() && !workload.isStateful();
   }
@@ -72,6 +77,8 @@ final class PodOrchestration {
             limit ->
                 ObservedValue.stated(
                     Attributes.DRAINED_OF_FEWEST,
+                    // A budget gives either the most pods that may be unavailable, or the fewest
+                    // that must stay.
                     limit.attribute().equals(Attributes.MAX_UNAVAILABLE)
                         ? limit.value()
                         : Math.max(0, podCount.orElseThrow() - limit.value()),
@@ -95,6 +102,7 @@ final class PodOrchestration {
     }
     KubernetesObject scaler = autoscaler.orElseThrow().object();
     String why = scaler.kind() + " " + scaler.name() + " decides how many run";
+    // The number is unknown, so it has no values, only the reason and the autoscaler's minimum.
     return new InstanceCount(
         List.of(),
         Optional.of(
@@ -114,13 +122,17 @@ final class PodOrchestration {
     if (spec.isEmpty() || (isOnEachNode && workload.isStateful())) {
       return Placement.NONE;
     }
+    // The template shows all labels of the pods, so they have no others.
     PodLabels labels =
         new PodLabels(
             workload.labels(), PodLabels.Others.NONE, object.namespace(), workload.name());
     return new Placement(
         () -> PodPlacement.of(List.of(spec.get()), labels, object.at()).observedValues(),
+        // A drain does not evict the pods of a DaemonSet, so they need no budget.
         isOnEachNode ? Optional.empty() : budget(budgets.selecting(workload)),
-        // A pod without a controller is not created again.
+        // This says whether a pod may start on another node. One without a controller is not
+        // created
+        // again.
         !object.kind().equals("Pod") && !isOnEachNode && !choosesNodes(spec.get()));
   }
 
@@ -132,7 +144,8 @@ final class PodOrchestration {
           replicaCount ->
               ObservedValue.byDefault(Attributes.MAX_UNAVAILABLE, replicaCount, object.at()));
     }
-    // Whether the budget of a service blocks a drain depends on how far it is scaled.
+    // Whether the budget of a service blocks a drain depends on how far it is scaled. Here anything
+    // but a known store or broker is a service, even with a volume.
     boolean isScaledService = autoscaler.isPresent() && !workload.keepsState();
     return budgets
         .get(0)

@@ -10,11 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes pods that a chart or an operator creates, and that are no component. */
+/**
+ * Describes pods that a chart or an operator creates, and that are no component. They are a "part":
+ * shared infrastructure that other components depend on.
+ */
 final class PodPart {
   private PodPart() {}
 
-  /** Creates the part. {@code defaultCount} is the number of pods if none is written. */
+  /**
+   * Creates the part.
+   *
+   * @param noun what reports call it in a sentence
+   * @param writtenCount the setting with the number of pods
+   * @param defaultCount the number of pods if none is written
+   * @param fix how to make it redundant, as a sentence
+   */
   static Wiring.Part of(
       String name,
       String noun,
@@ -33,6 +43,6 @@ final class PodPart {
         () ->
             defaultCount.ifPresent(
                 it -> facts.add(ObservedValue.byDefault(Attributes.MEMBERS, it, at))));
-    return new Wiring.Part(name, noun, facts, "", fix);
+    return new Wiring.Part(name, noun, facts, /* purpose= */ "", fix);
   }
 }

@@ -64,8 +64,13 @@ final class PodPlacement {
   /** With members on so many nodes, no node has a majority of them. */
   private static final int MIN_NODES_FOR_EVEN_SPREAD = 3;
 
+  /** The parts of the pod specification, all of which apply. */
   private final List<ConfigNode> specs;
+
+  /** The labels and the namespace of the pods, as far as they are known. */
   private final PodLabels labels;
+
+  /** The place to cite if nothing is configured. */
   private final SourceLocation defaultLocation;
 
   private PodPlacement(List<ConfigNode> specs, PodLabels labels, SourceLocation defaultLocation) {
@@ -218,6 +223,7 @@ final class PodPlacement {
             || texts(term, "mismatchLabelKeys").stream()
                 .anyMatch(
                     label -> labels.known().containsKey(label) || REVISION_LABELS.contains(label));
+    // A term without a selector selects no pods.
     Match byLabels = selector.map(labels::selectedBy).orElse(Match.NO);
     Match byNamespace = labels.areInNamespacesOf(term);
     if (key.isEmpty() || skipsOwnPods || byLabels.and(byNamespace) == Match.NO) {
@@ -233,6 +239,8 @@ final class PodPlacement {
     String scope =
         Stream.concat(
                 LabelSelector.requirements(selector.orElseThrow()).stream().map(String::valueOf),
+                // Only labels that the pods have narrow the term. The name of the workload (its
+                // owner) stands in for the unknown value of a revision label.
                 matchLabelKeys.stream()
                     .filter(
                         label ->
@@ -266,11 +274,16 @@ final class PodPlacement {
                     SpreadConstraint.ONE_EACH,
                     NODE_LABEL,
                     "host port " + port.written(),
-                    Optional.empty(),
+                    /* doubt= */ Optional.empty(),
                     port.place()));
   }
 
-  /** The strongest constraint on one level comes first, then its scope or what may exceed it. */
+  /**
+   * Returns the facts about one level, nodes or zones: first the strongest constraint, then its
+   * scope, and what may make it unknown.
+   *
+   * @param isLevel accepts the topology keys of that level
+   */
   private List<ObservedValue<?>> spread(
       Attribute<SpreadConstraint> attribute,
       Attribute<String> scopeAttribute,
@@ -298,9 +311,12 @@ final class PodPlacement {
             .map(term -> ObservedValue.stated(attribute, constraint, term.at()))
             .orElseGet(() -> ObservedValue.byDefault(attribute, constraint, defaultLocation)));
     strongest
+        // A mere preference guarantees nothing, so its scope does not matter.
         .filter(term -> constraint != SpreadConstraint.PREFERRED)
         .ifPresent(
             term -> observed.add(ObservedValue.stated(scopeAttribute, term.scope(), term.at())));
+    // An "unmodelled" attribute makes the spread unknown. Constraints are ordered weakest first, so
+    // only a doubtful term above the certain one matters.
     otherScheduler()
         .map(name -> ObservedValue.stated(attribute.unmodelled(), "schedulerName", name.place()))
         .or(
@@ -338,7 +354,9 @@ final class PodPlacement {
   /** A required affinity of the pods to each other. */
   private Optional<SourceLocation> keptTogether(Predicate<String> isLevel) {
     return items("affinity.podAffinity." + REQUIRED).stream()
-        // If the labels of the pods are only guessed, the affinity may be to other pods.
+        // SELECTED means that the labels of the pods are only guessed from the selectors, so the
+        // affinity
+        // may be to other pods.
         .filter(unused -> labels.others() != PodLabels.Others.SELECTED)
         .flatMap(term -> term(SpreadConstraint.PINNED, term).stream())
         .filter(term -> isLevel.test(term.key()) && term.doubt().isEmpty())
@@ -377,6 +395,7 @@ final class PodPlacement {
         .filter(name -> !name.written().isEmpty())
         .findFirst()
         .map(name -> Places.of(List.of(name), name.place()))
+        // Node affinity can also select by the field metadata.name, which is the node's name.
         .or(() -> confinedTo(key -> isNode(key) || key.equals("metadata.name")));
   }
 

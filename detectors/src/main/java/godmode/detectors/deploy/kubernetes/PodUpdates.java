@@ -61,8 +61,10 @@ final class PodUpdates {
         strategy.flatMap(node -> node.at("rollingUpdate").or(() -> node.at("rollingParams")));
     int replicas =
         object.root().get("spec.replicas").flatMap(ConfigNode::number).orElse(1L).intValue();
-    int surge = podCount(limits, "maxSurge", replicas, true);
-    int unavailable = podCount(limits, "maxUnavailable", replicas, false);
+    int surge = podCount(limits, "maxSurge", replicas, /* roundsUp= */ true);
+    int unavailable = podCount(limits, "maxUnavailable", replicas, /* roundsUp= */ false);
+    // If all old pods may be unavailable, they stop while the new ones start (SWAP). Otherwise an
+    // old pod runs until a new one is ready (OVERLAP).
     UpdateOrder order =
         surge == 0
             ? UpdateOrder.STOP_FIRST
@@ -95,6 +97,7 @@ final class PodUpdates {
                     && !maxUnavailable.isNull()
                     && !maxUnavailable.written().strip().matches("\\d{1,4}%?"))
         .isPresent()) {
+      // An "unmodelled" attribute makes the number unknown, and gives the reason.
       return Optional.of(
           ObservedValue.stated(
               Attributes.STOPPED_PER_UPDATE.unmodelled(),
@@ -125,8 +128,10 @@ final class PodUpdates {
     if (!isDeployment && limits.flatMap(it -> it.text("maxUnavailable")).isEmpty()) {
       return 1;
     }
-    boolean mayAdd = isDeployment && podCount(limits, "maxSurge", replicas, true) > 0;
-    return Math.max(mayAdd ? 0 : 1, podCount(limits, "maxUnavailable", replicas, false));
+    boolean mayAdd =
+        isDeployment && podCount(limits, "maxSurge", replicas, /* roundsUp= */ true) > 0;
+    return Math.max(
+        mayAdd ? 0 : 1, podCount(limits, "maxUnavailable", replicas, /* roundsUp= */ false));
   }
 
   /** The number of pods that maxSurge or maxUnavailable stands for. Both default to 25%. */

@@ -116,6 +116,7 @@ public final class PortMismatchDetector implements Detector {
   }
 
   private static boolean isMissing(String port, KubernetesObject service) {
+    // A Service without a selector, an ExternalName and a headless Service do not filter by port.
     boolean forwardsPorts =
         service.root().get("spec.selector").isPresent()
             && service.root().text("spec.type").filter("ExternalName"::equals).isEmpty()

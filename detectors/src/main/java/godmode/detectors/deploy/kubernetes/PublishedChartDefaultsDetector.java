@@ -54,6 +54,8 @@ public final class PublishedChartDefaultsDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
+    // A unit is "offered" if it is a chart with its default values, which the repository does not
+    // install itself. Its "absent" charts are released with it, and are not in the repository.
     List<KubernetesObjects> units = repository.of(KubernetesObjects.class);
     Set<String> deployedNames = new HashSet<>();
     // A chart that the repository also installs has its choices made there.
@@ -66,6 +68,7 @@ public final class PublishedChartDefaultsDetector implements Detector {
     for (KubernetesObjects objects : units) {
       if (objects.offered()) {
         EvidenceSink.Scoped objectsSink = sink.of(id(), objects.source());
+        // CLUSTER_MODE is a second rendering of the same chart, with its cluster switched on.
         if (!objects.environment().equals(Environment.CLUSTER_MODE)) {
           reportMaintainers(objects, repository.snapshot(), objectsSink);
         }
@@ -80,6 +83,7 @@ public final class PublishedChartDefaultsDetector implements Detector {
         }
         for (ExternalChart chart : objects.absent()) {
           String name = ChartResourceNames.name(chart);
+          // Only a chart that the catalog knows as a server has members to choose.
           if (!deployedNames.contains(name) && ChartServer.of(chart, catalog).isPresent()) {
             report(name, List.of("members", "placement"), chart.at(), objectsSink);
           }
@@ -95,6 +99,8 @@ public final class PublishedChartDefaultsDetector implements Detector {
     objects.objects().forEach(object -> templates.add(object.at().file()));
     String chartPrefix = objects.unit().equals(".") ? "" : objects.unit() + "/";
     for (String template : templates) {
+      // A template of others belongs to a third-party subchart. The rest are the published chart's
+      // own.
       if (ChartMaintainers.isOfOthers(template, snapshot)) {
         String valuesFile =
             template.substring(0, template.lastIndexOf("/templates/")) + "/values.yaml";
@@ -117,6 +123,10 @@ public final class PublishedChartDefaultsDetector implements Detector {
     }
   }
 
+  /**
+   * What the template leaves to the values: the number of members, if that or the whole object
+   * depends on a value, and the placement.
+   */
   private static List<String> choices(KubernetesObject object, RepositorySnapshot snapshot) {
     Optional<String> template = snapshot.file(object.at().file()).flatMap(SourceFile::text);
     if (template.isEmpty()) {

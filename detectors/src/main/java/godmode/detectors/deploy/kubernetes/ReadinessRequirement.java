@@ -20,6 +20,7 @@ final class ReadinessRequirement {
    * One kind of probe for a product.
    *
    * @param technology the catalog id of the product
+   * @param needs whether a member passes it alone, or only with a majority
    * @param requestPattern what the command or the HTTP path of the probe contains
    */
   private record Probe(String technology, Pattern requestPattern, ReadinessDependency needs) {

@@ -26,6 +26,7 @@ public final class RemoteApplicationDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     List<KubernetesObjects> units = repository.of(KubernetesObjects.class);
+    // An Application is resolved if some unit of this repository is deployed at its request.
     Set<SourceLocation> resolvedApplications =
         units.stream()
             .flatMap(unit -> unit.destination().requests().stream())

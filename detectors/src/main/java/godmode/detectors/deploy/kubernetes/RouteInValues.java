@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /**
  * An Ingress or a Gateway route that is configured in the values of a chart outside the repository.
  *
+ * @param routes the hosts and paths that it publishes, each with its Service
  * @param object a stand-in for the Kubernetes object, with just enough to tell which proxy serves
  *     it
  */
@@ -29,8 +30,10 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
   /** The routes of those releases among the objects that deploy a known component. */
   static List<RouteInValues> in(
       KubernetesObjects objects, ObjectReferenceResolver references, TechnologyLookup catalog) {
+    // The "absent" charts are released here, but are not in the repository.
     Stream<RouteInValues> ofServers =
         objects.absent().stream().flatMap(chart -> ofServer(chart, catalog).stream());
+    // The generic app-template chart describes any application, and its routes, in its values.
     Stream<RouteInValues> ofAppTemplate =
         objects
             .release()
@@ -44,10 +47,11 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
   private static Optional<RouteInValues> ofServer(ExternalChart chart, TechnologyLookup catalog) {
     return merged(chart.values(), chart.at())
         .at("ingress")
-        .filter(it -> isEnabled(it, false))
+        .filter(it -> isEnabled(it, /* byDefault= */ false))
         .flatMap(
             ingressValues ->
                 ChartServer.of(chart, catalog)
+                    // Such a chart routes everything to its own server.
                     .map(server -> ingress(ingressValues, unused -> server.names().get(0))));
   }
 
@@ -89,6 +93,7 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
     for (ConfigNode host : hosts) {
       ConfigNode name = host.at("host").or(() -> host.at("name")).orElse(host);
       List<ConfigNode> paths = items(host, "paths");
+      // Without paths for the host, the Ingress's own "path" applies.
       for (ConfigNode path : paths.isEmpty() ? List.of(values) : paths) {
         String prefix = path.text().or(() -> path.text("path")).orElse("/");
         routes.add(route(name, prefix, serviceOfBackend.apply(path.at("service"))));
@@ -109,6 +114,7 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
       ConfigNode values, Function<Optional<ConfigNode>, String> serviceOfBackend) {
     List<PublishedRoute> routes = new ArrayList<>();
     List<ConfigNode> rules = items(values, "rules");
+    // Without rules, the route has one default rule.
     for (ConfigNode rule : rules.isEmpty() ? List.of(values) : rules) {
       Optional<ConfigNode> backend = items(rule, "backendRefs").stream().findFirst();
       String path =
@@ -127,12 +133,14 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
   }
 
   private static PublishedRoute route(ConfigNode host, String path, String service) {
+    // A host name with a template is unknown, and stays empty.
     String name = host.text().filter(it -> !it.contains("{{")).orElse("");
     return new PublishedRoute(name, path, service, host.place());
   }
 
   private static KubernetesObject object(String kind, ConfigNode metadata, ConfigNode spec) {
     ConfigNode root = ConfigTreeCopier.with(ConfigTreeCopier.empty(spec.place()), "spec", spec);
+    // The stand-in needs no API version, name, deployed name or namespace.
     return new KubernetesObject(
         "", kind, "", "", "", new TreeMap<>(), ConfigTreeCopier.with(root, "metadata", metadata));
   }
@@ -148,7 +156,7 @@ record RouteInValues(KubernetesObject object, List<PublishedRoute> routes) {
     return values.at(key).stream()
         .flatMap(it -> it.entries().stream())
         .map(ConfigNode.Entry::value)
-        .filter(it -> it.isMapping() && isEnabled(it, true));
+        .filter(it -> it.isMapping() && isEnabled(it, /* byDefault= */ true));
   }
 
   private static boolean isEnabled(ConfigNode values, boolean byDefault) {

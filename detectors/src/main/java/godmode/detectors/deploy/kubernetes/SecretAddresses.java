@@ -42,7 +42,7 @@ final class SecretAddresses {
                       new ConfigNode.Entry(
                           entry.key(),
                           entry.keyPlace(),
-                          ConfigNode.scalar(entry.value().place(), text, true))));
+                          ConfigNode.scalar(entry.value().place(), text, /* quoted= */ true))));
     }
     return addressEntries;
   }

@@ -68,9 +68,11 @@ public final class ServiceDetector implements Detector {
         .behind(service)
         .ifPresent(
             workload -> {
+              // SameAs makes the name of the Service an alias of the workload.
               if (!workload.name().equals(service.name())) {
                 objectsSink.stated(new SameAs(workload.name(), service.name()), service.at());
               }
+              // The deployed name has the prefixes and suffixes that Kustomize overlays add.
               if (!service.deployedName().equals(service.name())) {
                 objectsSink.stated(
                     new SameAs(workload.name(), service.deployedName()), service.at());
@@ -99,7 +101,7 @@ public final class ServiceDetector implements Detector {
           new ComponentSeen(
               service.name(),
               Optional.of(ComponentType.EXTERNAL_SERVICE),
-              Optional.empty(),
+              /* technology= */ Optional.empty(),
               ExistenceEvidenceKind.ADDRESSED),
           service.at());
     }
@@ -120,7 +122,7 @@ public final class ServiceDetector implements Detector {
     route
         .root()
         .at("spec")
-        .ifPresent(spec -> reportBackends(spec, "", references, catalog, objectsSink));
+        .ifPresent(spec -> reportBackends(spec, /* key= */ "", references, catalog, objectsSink));
   }
 
   /** A VirtualService without a gateway routes within the mesh only. */
@@ -185,7 +187,8 @@ public final class ServiceDetector implements Detector {
             .filter(ComponentType::keepsState)
             .isPresent();
     if (references.target(target).isPresent() && !isStore) {
-      objectsSink.stated(new ConnectionSeen(USER, target, ConnectionKind.USER, "", List.of()), at);
+      objectsSink.stated(
+          new ConnectionSeen(USER, target, ConnectionKind.USER, /* protocol= */ "", List.of()), at);
     }
   }
 }

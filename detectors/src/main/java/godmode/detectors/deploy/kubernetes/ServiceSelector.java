@@ -45,6 +45,7 @@ record ServiceSelector(KubernetesObject object, Map<String, String> labels) {
   Map<String, String> fixedLabels() {
     Map<String, String> fixed = new TreeMap<>(labels);
     fixed.entrySet().removeIf(label -> label.getKey().equals(POD_NAME) || marksPrimary(label));
+    // Without any fixed label, the selector would match every pod, so all labels are kept.
     return fixed.isEmpty() ? labels : fixed;
   }
 
@@ -69,6 +70,7 @@ record ServiceSelector(KubernetesObject object, Map<String, String> labels) {
   }
 
   private boolean mayShareNamespace(KubernetesObject other) {
+    // A manifest without a namespace can be applied to any.
     return other.namespace().isEmpty()
         || object.namespace().isEmpty()
         || other.namespace().equals(object.namespace());

@@ -39,7 +39,7 @@ final class ShardedMemberCounter {
   /** Each cluster of ClickHouse has some shards, which all have the same number of replicas. */
   static List<ObservedValue<?>> clickHouse(ConfigNode spec) {
     List<ConfigNode> clusters = OperatorNodePools.in(spec, "configuration.clusters");
-    int nodes = 0;
+    int memberCount = 0;
     Optional<ObservedValue<Integer>> copies = Optional.empty();
     for (ConfigNode cluster : clusters) {
       Optional<ConfigNode> layout = cluster.at("layout");
@@ -52,7 +52,7 @@ final class ShardedMemberCounter {
       if (listsMembers || shards.isEmpty() || replicas.isEmpty()) {
         return List.of();
       }
-      nodes += shards.get() * replicas.get();
+      memberCount += shards.get() * replicas.get();
       SourceLocation at =
           layout
               .flatMap(node -> node.at("replicasCount"))
@@ -63,7 +63,9 @@ final class ShardedMemberCounter {
     }
     // Several clusters may differ in their replicas, so only a single one gives a factor.
     return observed(
-        nodes, clusters.size() == 1 ? copies : Optional.empty(), copies.map(ObservedValue::at));
+        memberCount,
+        clusters.size() == 1 ? copies : Optional.empty(),
+        copies.map(ObservedValue::at));
   }
 
   /** A count of the layout. The operator's reference gives 1 as the default of both counts. */
@@ -97,16 +99,20 @@ final class ShardedMemberCounter {
         }
       }
     }
-    int nodes = tabletsPerShard.stream().mapToInt(ObservedValue::value).sum();
+    int memberCount = tabletsPerShard.stream().mapToInt(ObservedValue::value).sum();
     boolean areShardsEqual =
         tabletsPerShard.stream().map(ObservedValue::value).distinct().count() == 1;
     Optional<ObservedValue<Integer>> firstShard = tabletsPerShard.stream().findFirst();
     return observed(
-        nodes, areShardsEqual ? firstShard : Optional.empty(), firstShard.map(ObservedValue::at));
+        memberCount,
+        areShardsEqual ? firstShard : Optional.empty(),
+        firstShard.map(ObservedValue::at));
   }
 
   private static Optional<ObservedValue<Integer>> tablets(ConfigNode shard) {
     List<ConfigNode> pools = OperatorNodePools.in(shard, "tabletPools");
+    // Other types of tablet use an external database, so their number says nothing about the
+    // copies.
     boolean allHoldData =
         pools.stream()
             .allMatch(pool -> pool.text("type").filter(DATA_TABLET_TYPES::contains).isPresent());
@@ -162,18 +168,18 @@ final class ShardedMemberCounter {
     Optional<Redundancy> mode = redundancy(modeField.map(ConfigNode::written).orElse("double"));
     Optional<ConfigNode> storage =
         spec.get("processCounts.storage").or(() -> spec.get("databaseConfiguration.storage"));
-    Optional<Integer> nodes =
+    Optional<Integer> memberCount =
         storage.isPresent()
             ? storage.flatMap(OperatorNodePools::number)
             : mode.map(Redundancy::storage);
     boolean isSingleRegion = OperatorNodePools.in(spec, "databaseConfiguration.regions").size() < 2;
     // The numbers of the redundancy modes hold for one region only.
-    if (mode.isEmpty() || nodes.isEmpty() || !isSingleRegion) {
+    if (mode.isEmpty() || memberCount.isEmpty() || !isSingleRegion) {
       return List.of();
     }
     SourceLocation at = modeField.map(ConfigNode::place).orElse(spec.place());
     return List.of(
-        report(Attributes.MEMBERS, nodes.get(), storage.or(() -> modeField), at),
+        report(Attributes.MEMBERS, memberCount.get(), storage.or(() -> modeField), at),
         report(Attributes.REPLICATION_FACTOR, mode.get().copies(), modeField, at),
         report(Attributes.VOTERS, mode.get().coordinators(), modeField, at));
   }
@@ -199,10 +205,16 @@ final class ShardedMemberCounter {
     };
   }
 
+  /**
+   * Returns the number of members and the copies of each shard.
+   *
+   * @param at the place to cite for the number of members; without one, that number is not reported
+   */
   private static List<ObservedValue<?>> observed(
-      int nodes, Optional<ObservedValue<Integer>> copies, Optional<SourceLocation> at) {
+      int memberCount, Optional<ObservedValue<Integer>> copies, Optional<SourceLocation> at) {
     List<ObservedValue<?>> observed = new ArrayList<>();
-    at.ifPresent(place -> observed.add(ObservedValue.stated(Attributes.MEMBERS, nodes, place)));
+    at.ifPresent(
+        place -> observed.add(ObservedValue.stated(Attributes.MEMBERS, memberCount, place)));
     copies.ifPresent(observed::add);
     return observed;
   }
