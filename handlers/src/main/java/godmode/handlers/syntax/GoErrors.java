@@ -41,7 +41,11 @@ final class GoErrors {
     UNRELATED
   }
 
-  /** One branch of an {@code if} or a {@code switch}; the last one may have no condition. */
+  /**
+   * One branch of an {@code if} or a {@code switch}; the last one may have no condition.
+   *
+   * @param outcome what the condition says about the error when the branch is entered
+   */
   record Branch(Outcome outcome, Optional<Node> condition, List<Node> body, int line) {}
 
   private GoErrors() {}
@@ -54,6 +58,7 @@ final class GoErrors {
   static boolean isNew(Node node) {
     return switch (node.type()) {
       case "call_expression" -> CONSTRUCTOR.matcher(callee(node)).matches();
+      // A literal of an error type, as in MyError{…} or &MyError{…}, makes a new error.
       case "composite_literal" -> true;
       case "unary_expression" -> GoExpressions.operator(node).equals("&");
       default -> CONSTANT.matcher(node.text()).matches();
@@ -79,6 +84,7 @@ final class GoErrors {
   static Optional<Node> testedCall(Node condition) {
     return condition
         .field("left")
+        // The accessor must follow a call; a plain result.Error only reads a variable.
         .filter(left -> left.text().contains(").") && ACCESSOR.matcher(left.text()).find());
   }
 
@@ -101,6 +107,7 @@ final class GoErrors {
     branches.add(
         new Branch(outcome, condition, GoStatements.body(node, "consequence"), node.line()));
     for (Node alternative : node.fields("alternative")) {
+      // An "else if" with an initializer may declare another error, so it counts as a plain else.
       if (alternative.type().equals("if_statement") && alternative.field("initializer").isEmpty()) {
         addIf(alternative, variable, branches);
       } else {
@@ -113,6 +120,8 @@ final class GoErrors {
 
   private static void addCases(Node node, String variable, List<Branch> branches) {
     Optional<Node> subject = node.field("value");
+    // A switch over another value does not test the error. One without a value has conditions as
+    // cases.
     if (subject.filter(it -> !isError(it, variable)).isPresent()) {
       return;
     }
@@ -154,6 +163,8 @@ final class GoErrors {
   private static Outcome comparison(String operator, Node left, Node right, String variable) {
     if (operator.equals("&&") || operator.equals("||")) {
       Set<Outcome> operandOutcomes = EnumSet.of(outcome(left, variable), outcome(right, variable));
+      // "err != nil && errors.Is(err, …)" holds only for that error. Otherwise the earlier constant
+      // of Outcome wins.
       return operator.equals("&&") && operandOutcomes.contains(Outcome.PARTICULAR)
           ? Outcome.PARTICULAR
           : Collections.min(operandOutcomes);
@@ -172,6 +183,8 @@ final class GoErrors {
   /** Whether an expression is the error: the variable, or its {@code Error} or {@code Err()}. */
   private static boolean isError(Node node, String variable) {
     Matcher accessor = ACCESSOR.matcher(node.text());
+    // A variable may hold any result, so without an accessor only its name shows that it is an
+    // error.
     return accessor.find()
         ? node.text().equals(variable) || accessor.replaceFirst("").equals(variable)
         : node.text().equals(variable) && isVariable(variable);

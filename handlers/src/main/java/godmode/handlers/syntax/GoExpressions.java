@@ -49,6 +49,7 @@ final class GoExpressions {
     return new Name(name);
   }
 
+  /** Runs a translation, and then forgets whether one of its variables has hidden the receiver. */
   <T> T inScope(Supplier<T> translation) {
     String outerReceiver = receiver;
     T result = translation.get();
@@ -85,6 +86,7 @@ final class GoExpressions {
     };
   }
 
+  /** An expression of unknown value, whose children are kept because they can contain calls. */
   private Expression parts(Node node) {
     return new Opaque(node.children().stream().map(this::of).toList());
   }
@@ -99,6 +101,7 @@ final class GoExpressions {
         node.field("arguments").map(Node::children).orElse(List.of()).stream()
             .map(it -> new Argument("", of(it), it.line()))
             .toList();
+    // The built-ins string(x) and new(T) look like calls with one argument. new(T) equals &T{}.
     if (callee instanceof Name name && arguments.size() == 1) {
       Expression operand = arguments.get(0).value();
       if (CONVERSION.matcher(name.name()).matches()) {
@@ -149,6 +152,7 @@ final class GoExpressions {
   private Expression index(Node node) {
     Expression operand = field(node, "operand");
     Expression key = field(node, "index");
+    // items[0] is some element, config["host"] is a member, and a computed key is a lookup.
     if (key instanceof Literal literal) {
       return literal.text().matches("\\d+")
           ? new Element(operand)
@@ -172,6 +176,8 @@ final class GoExpressions {
     Expression operand = field(node, "operand");
     return switch (operator(node)) {
       case "!" -> new Not(operand);
+      // Receiving from a channel yields one of its elements. Pointers are not modeled, so & and *
+      // are dropped.
       case "<-" -> new Element(operand);
       case "&", "*" -> operand;
       case "-" ->
@@ -190,6 +196,7 @@ final class GoExpressions {
   static Optional<Expression> type(Node node) {
     return switch (node.type()) {
       case "type_identifier" ->
+          // Built-in types have no declaration whose methods could be followed.
           BASIC_TYPE.matcher(node.text()).matches()
               ? Optional.empty()
               : Optional.of(new Name(node.text()));

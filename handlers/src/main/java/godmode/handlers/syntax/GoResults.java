@@ -17,6 +17,8 @@ import java.util.function.Supplier;
 /** Translates the returns of one Go function. A return with an error becomes a throw. */
 final class GoResults {
   private final GoExpressions expressions;
+
+  /** The declarations of the function's results, such as the two in {@code (Order, error)}. */
   private final List<Node> results;
 
   /** The variables that are known to hold an error at this point. */
@@ -36,6 +38,7 @@ final class GoResults {
     return results.stream().findFirst().map(GoResults::typeOf).flatMap(GoExpressions::type);
   }
 
+  /** Runs a translation during which the variable is known to hold an error. */
   List<Statement> whileFailed(String variable, Supplier<List<Statement>> translation) {
     failedVariables.push(variable);
     List<Statement> body = translation.get();
@@ -47,8 +50,10 @@ final class GoResults {
     return failedVariables.stream().anyMatch(it -> GoErrors.mentions(node, it));
   }
 
+  /** Translates a return statement. */
   List<Statement> exit(Node node) {
     List<Node> values = node.children().stream().flatMap(it -> it.children().stream()).toList();
+    // By Go's convention, the error is the last result.
     Optional<Node> errorResult =
         results.stream()
             .reduce((earlier, later) -> later)

@@ -36,7 +36,10 @@ final class GoStatements {
   private final GoAssignments assignments;
   private final GoResults results;
 
-  /** The errors that an inner block has assigned, and that an outer one may test. */
+  /**
+   * The names of the error variables that an inner block has assigned, and that an outer one may
+   * test.
+   */
   private final Deque<String> untestedErrors = new ArrayDeque<>();
 
   /**
@@ -51,6 +54,7 @@ final class GoStatements {
     this.results = new GoResults(function, expressions);
   }
 
+  /** Translates a statement outside any function, where there is no receiver. */
   static List<Statement> topLevel(Node node) {
     return new GoStatements("", node).statement(node);
   }
@@ -61,18 +65,20 @@ final class GoStatements {
     for (Node parameter : node.field("parameters").map(Node::children).orElse(List.of())) {
       Optional<Expression> type = parameter.field("type").flatMap(GoExpressions::type);
       List<String> names = parameter.fields("name").stream().map(Node::text).toList();
+      // A parameter without a name still takes a position.
       for (String name : names.isEmpty() ? List.of("_") : names) {
         translator.expressions.declare(name);
         parameters.add(new Parameter(name, type, Optional.empty()));
       }
     }
+    boolean isAsync = false;
     return new FunctionTree(
         node.field("name").map(Node::text).orElse(""),
         parameters,
         node.body(() -> translator.block(body(node, "body"))),
         List.of(),
         translator.results.type(),
-        false,
+        isAsync,
         node.line());
   }
 
@@ -100,6 +106,7 @@ final class GoStatements {
     untestedErrors.push(variable);
   }
 
+  /** Translates statements that run only when the variable holds an error. */
   List<Statement> afterFailure(String variable, List<Node> nodes) {
     return results.whileFailed(variable, () -> block(nodes));
   }
@@ -122,6 +129,11 @@ final class GoStatements {
     return expressions.inScope(() -> sequence(new ArrayDeque<>(nodes), true));
   }
 
+  /**
+   * Translates and removes all remaining statements.
+   *
+   * @param endsScope whether they are the rest of their block, so that its variables end with them
+   */
   private List<Statement> sequence(Deque<Node> remaining, boolean endsScope) {
     List<Statement> translated = new ArrayList<>();
     while (!remaining.isEmpty()) {
@@ -144,27 +156,33 @@ final class GoStatements {
     Node initializer = node.field("initializer").orElseThrow();
     List<Statement> initialization = statement(initializer);
     String variable = GoAssignments.resultVariable(initializer).orElse("");
+    // Unless it tests the error of its initializer, as "if err := save(); err != nil" does, the two
+    // are plain statements.
     if (GoErrors.branches(node, variable).isEmpty()) {
       return Stream.concat(initialization.stream(), statement(node).stream()).toList();
     }
     return new GoErrorHandling(this, variable).testedBy(initialization, node);
   }
 
+  /** Translates a statement together with those remaining statements that test its error. */
   private List<Statement> withTests(Node node, Deque<Node> remaining, boolean endsScope) {
     int untestedBefore = untestedErrors.size();
     List<Statement> translated = statement(node);
-    Optional<String> variable = GoAssignments.resultVariable(node);
+    Optional<String> errorVariable = GoAssignments.resultVariable(node);
+    // An error that a nested block has assigned without testing it is tested after this statement.
     while (untestedErrors.size() > untestedBefore) {
-      variable = Optional.of(untestedErrors.pop());
+      errorVariable = Optional.of(untestedErrors.pop());
     }
-    if (variable.isEmpty()) {
+    if (errorVariable.isEmpty()) {
       return translated;
     }
-    if (variable.get().equals("_")) {
+    // Assigning the error to the blank identifier discards it.
+    if (errorVariable.get().equals("_")) {
       return List.of(GoErrorHandling.ignoringErrors(translated, node.line()));
     }
+    // A variable declared with := ends with its block, so no outer block can test it.
     boolean isLocal = endsScope && node.type().equals("short_var_declaration");
-    return new GoErrorHandling(this, variable.get())
+    return new GoErrorHandling(this, errorVariable.get())
         .around(translated, remaining, isLocal, node.line());
   }
 
@@ -176,11 +194,15 @@ final class GoStatements {
       case "labeled_statement" -> block(node.children().stream().skip(1).toList());
       case "var_declaration", "var_spec_list", "const_declaration" ->
           node.children().stream().flatMap(it -> statement(it).stream()).toList();
-      case "var_spec", "const_spec" -> assignments.assign(node, node.fields("name"), "value", true);
+      case "var_spec", "const_spec" ->
+          assignments.assign(node, node.fields("name"), "value", /* declares= */ true);
       case "short_var_declaration", "assignment_statement", "receive_statement" ->
           assignments.assign(node, GoAssignments.targets(node), "right", node.hasToken(":="));
       case "expression_statement" -> discarding(node);
+      // Detach holds work that runs concurrently with the function.
       case "go_statement" -> List.of(new Detach(List.of(new Evaluate(operand(node)))));
+      // A send hands the value to another goroutine, so it becomes a concurrent call named
+      // "enqueue".
       case "send_statement" -> {
         Argument value = new Argument("", expressions.field(node, "value"), line);
         // The channel that a call returns can belong to a library, as producer.Input() does.
@@ -198,7 +220,8 @@ final class GoStatements {
       case "return_statement" -> results.exit(node);
       case "continue_statement" -> List.of(new Continue(line));
       case "break_statement" ->
-          // A break with a label is taken to leave a loop.
+          // The common tree has one statement for leaving an iteration, and a break in a switch
+          // only ends its case. A break with a label is taken to leave a loop.
           breakEndsLoop || !node.children().isEmpty() ? List.of(new Continue(line)) : List.of();
       case "type_declaration", "empty_statement" -> List.of();
       default -> List.of(new Evaluate(expressions.of(node)));
@@ -225,12 +248,13 @@ final class GoStatements {
 
   private List<Statement> decision(Node node) {
     Optional<Node> call = node.field("condition").flatMap(GoErrors::testedCall);
+    // The condition both makes a call and tests its error: if db.Save(order).Error != nil.
     if (call.isPresent() && !GoErrors.branches(node, call.get().text()).isEmpty()) {
-      List<Statement> failing = List.of(new Evaluate(expressions.of(call.get())));
-      return new GoErrorHandling(this, call.get().text()).testedBy(failing, node);
+      List<Statement> fallibleCall = List.of(new Evaluate(expressions.of(call.get())));
+      return new GoErrorHandling(this, call.get().text()).testedBy(fallibleCall, node);
     }
     Expression condition = expressions.field(node, "condition");
-    Optional<String> error =
+    Optional<String> testedError =
         node.field("condition")
             .filter(it -> it.text().endsWith("!= nil"))
             .flatMap(it -> it.field("left"))
@@ -240,10 +264,14 @@ final class GoStatements {
     return List.of(
         new If(
             condition,
-            error.map(it -> afterFailure(it, then)).orElseGet(() -> block(then)),
+            testedError.map(it -> afterFailure(it, then)).orElseGet(() -> block(then)),
             block(node.fields("alternative"))));
   }
 
+  /**
+   * Translates a statement that {@code break} can leave, which is a loop or else a switch or
+   * select.
+   */
   private List<Statement> breaking(boolean endsLoop, Supplier<List<Statement>> translation) {
     boolean previous = breakEndsLoop;
     breakEndsLoop = endsLoop;
@@ -253,6 +281,7 @@ final class GoStatements {
   }
 
   private List<Statement> loop(Node node) {
+    // The initializer runs before the loop; the rest of the header becomes the start of the body.
     List<Statement> translated = new ArrayList<>();
     List<Statement> body = new ArrayList<>();
     for (Node header : node.children()) {
@@ -262,6 +291,7 @@ final class GoStatements {
           Expression element = new Element(expressions.field(header, "right"));
           List<Node> targets = GoAssignments.targets(header);
           new GoCollections(expressions).rangeKey(header).ifPresent(body::add);
+          // The last target receives the element, as in "for i, order := range orders".
           String name = targets.isEmpty() ? "_" : targets.get(targets.size() - 1).text();
           body.add(
               new Assign(expressions.declare(name), element, Optional.empty(), true, node.line()));
@@ -280,6 +310,8 @@ final class GoStatements {
   /** Within {@code switch queue { case Orders: … }}, the variable has the value of its case. */
   private List<Statement> narrowing(Node choice, Node clause) {
     List<Node> values = clause.field("value").map(Node::children).orElse(List.of());
+    // A case with several values fixes none. The receiver must remain the method's object, and a
+    // test of an error is translated as a catch.
     return clause.type().equals("expression_case")
             && values.size() == 1
             && expressions.field(choice, "value") instanceof Name variable
@@ -292,12 +324,14 @@ final class GoStatements {
   }
 
   private List<Statement> cases(Node node) {
+    // The value is evaluated first. A type switch also binds it to an alias: switch v := x.(type).
     List<Statement> translated =
         new ArrayList<>(
             node.field("value").isPresent()
                 ? assignments.assign(
                     node, node.field("alias").map(Node::children).orElse(List.of()), "value", true)
                 : List.of());
+    // Each clause is nested in the else branch of the one before it.
     List<Statement> currentBranch = translated;
     for (Node clause : clauses(node)) {
       List<Node> nodes = new ArrayList<>(clause.fields("communication"));

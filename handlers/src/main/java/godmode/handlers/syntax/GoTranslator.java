@@ -51,10 +51,13 @@ final class GoTranslator {
   private void declare(Node node) {
     switch (node.type()) {
       case "package_clause" -> {}
+      // The parser wraps code that it cannot read in an ERROR node, which may still hold valid
+      // declarations.
       case "import_declaration", "import_spec_list", "type_declaration", "ERROR" ->
           node.children().forEach(this::declare);
       case "import_spec" -> addImport(node);
       case "type_spec", "type_alias" -> statements.add(new Declare(type(node)));
+      // A plain function has no receiver, so its name is empty.
       case "function_declaration" -> statements.add(new Define(GoStatements.function(node, "")));
       case "method_declaration" -> addMethod(node);
       default -> statements.addAll(GoStatements.topLevel(node));
@@ -80,6 +83,8 @@ final class GoTranslator {
 
   private void addMethod(Node node) {
     for (Node receiver : node.field("receiver").map(Node::children).orElse(List.of())) {
+      // A method becomes a partial declaration of its receiver's type; those of one name are merged
+      // later.
       if (receiver.field("type").flatMap(GoExpressions::type).orElse(null) instanceof Name type) {
         FunctionTree method =
             GoStatements.function(node, receiver.field("name").map(Node::text).orElse(""));
@@ -94,6 +99,7 @@ final class GoTranslator {
   private static TypeTree type(Node node) {
     List<Expression> bases = new ArrayList<>();
     List<Assign> fields = new ArrayList<>();
+    // In "type Client redis.Client", the underlying type acts as a base.
     node.field("type").flatMap(GoExpressions::type).ifPresent(bases::add);
     for (Node field : node.field("type").map(GoTranslator::members).orElse(List.of())) {
       Optional<Expression> type = field.field("type").flatMap(GoExpressions::type);
@@ -120,10 +126,11 @@ final class GoTranslator {
    * Returns the value that libraries give a field by reading the environment variable in its tag.
    */
   private static Expression value(Node field) {
-    List<Node> nested = field.field("type").map(GoTranslator::members).orElse(List.of());
-    if (!nested.isEmpty()) {
+    List<Node> nestedFields = field.field("type").map(GoTranslator::members).orElse(List.of());
+    // A field of an anonymous struct type has a tag on each of its own fields.
+    if (!nestedFields.isEmpty()) {
       List<Argument> fields = new ArrayList<>();
-      for (Node member : nested) {
+      for (Node member : nestedFields) {
         member
             .fields("name")
             .forEach(name -> fields.add(new Argument(name.text(), value(member), name.line())));

@@ -28,6 +28,8 @@ final class JavaScriptDeclarations {
 
   private final ScriptBlocks blocks;
   private final JavaScriptExpressions expressions;
+
+  /** Translates a statement and adds the result to the current block. */
   private final Consumer<Node> statementTranslator;
 
   JavaScriptDeclarations(ScriptBlocks blocks, Consumer<Node> statementTranslator) {
@@ -71,6 +73,8 @@ final class JavaScriptDeclarations {
 
   FunctionTree function(String name, Node node, List<Node> decorators) {
     List<Parameter> parameters = new ArrayList<>();
+    // Translating a parameter can add statements, such as its destructuring, which must start the
+    // body.
     List<Statement> preamble =
         blocks.collect(
             () ->
@@ -102,12 +106,14 @@ final class JavaScriptDeclarations {
     }
   }
 
+  /** The decorators of a declaration: those before its node, and then those inside it. */
   private List<Expression> translated(List<Node> decoratorsBefore, Node node) {
     return Stream.concat(decoratorsBefore.stream(), decorators(node).stream())
         .map(expressions::of)
         .toList();
   }
 
+  /** The name or destructuring pattern of a parameter, without its type and default value. */
   private static Node pattern(Node parameter) {
     return parameter.field("pattern").or(() -> parameter.field("left")).orElse(parameter);
   }
@@ -119,7 +125,7 @@ final class JavaScriptDeclarations {
     String name = isDestructured ? blocks.temporary() : pattern.text().replace("...", "");
     Optional<Expression> type = node.field("type").flatMap(this::type);
     if (isDestructured) {
-      expressions.assign(pattern, new Name(name), Optional.empty(), true);
+      expressions.assign(pattern, new Name(name), Optional.empty(), /* isDeclaration= */ true);
     } else if (isParameterProperty(node)) {
       Member field = new Member(Expression.THIS, name);
       blocks.add(new Assign(field, new Name(name), type, false, node.line()));
@@ -166,6 +172,7 @@ final class JavaScriptDeclarations {
         pendingDecorators.clear();
       }
     }
+    // A class without a name is treated as the file's default export.
     String name = node.field("name").map(Node::text).orElse(FileTree.DEFAULT);
     blocks.add(
         new Statement.Declare(
@@ -196,6 +203,8 @@ final class JavaScriptDeclarations {
       Node member, List<Node> decorators, List<Assign> fields, List<FunctionTree> methods) {
     switch (member.type()) {
       case "method_definition" -> {
+        // A getter is read like a field. A setter is left out, because it would hide the getter of
+        // the same name.
         if (member.hasToken("get")) {
           fields.add(ScriptBlocks.property(function(member, decorators)));
         } else if (!member.hasToken("set")) {
@@ -206,6 +215,7 @@ final class JavaScriptDeclarations {
         }
       }
       case "field_definition", "public_field_definition", "property_signature" ->
+          // A field that holds a function, as in handle = () => {…}, is a method.
           member
               .field("value")
               .filter(JavaScriptDeclarations::isFunction)
@@ -223,6 +233,8 @@ final class JavaScriptDeclarations {
           node.children().stream()
               .flatMap(
                   child ->
+                      // TypeScript wraps the bases in extends and implements clauses; JavaScript
+                      // names the base directly.
                       child.type().endsWith("_clause")
                           ? bases(child)
                           : Stream.of(expressions.of(child)));
@@ -240,6 +252,7 @@ final class JavaScriptDeclarations {
       case "nested_type_identifier" ->
           node.field("module").flatMap(this::type).map(module -> new Member(module, name(node)));
       case "generic_type" ->
+          // Promise<Order> stands for Order, but Repository<Order> for Repository.
           node.field(WRAPPER_TYPES.contains(name(node)) ? "type_arguments" : "name")
               .flatMap(this::type);
       case "type_annotation",

@@ -133,6 +133,7 @@ final class JavaScriptExpressions {
             : of(function);
     List<Argument> arguments =
         node.field("arguments")
+            // A tagged template, such as sql`…`, has one string in place of an argument list.
             .map(it -> it.type().equals("arguments") ? arguments(it) : List.of(argument(it)))
             .orElse(List.of());
     Expression firstArgument = arguments.isEmpty() ? Expression.UNKNOWN : arguments.get(0).value();
@@ -187,6 +188,7 @@ final class JavaScriptExpressions {
       case "+" -> new Binary(Operator.PLUS, left, right);
       case "*" -> new Binary(Operator.TIMES, left, right);
       case "||", "??" -> new Binary(Operator.OR, left, right);
+      // a && b yields b if a holds, and otherwise a falsy value.
       case "&&" -> new Conditional(left, right, new Literal("false"));
       // A comparison with null is treated as a test for a value; other comparisons are not
       // evaluated.
@@ -220,6 +222,7 @@ final class JavaScriptExpressions {
     Expression right = named(name, node.field("right"));
     Expression value =
         switch (text(node, "operator")) {
+          // The grammar gives a plain "=" no operator field.
           case "" -> right;
           case "||=", "??=" -> new Binary(Operator.OR, of(target), right);
           case "+=" -> new Binary(Operator.PLUS, of(target), right);
@@ -240,9 +243,11 @@ final class JavaScriptExpressions {
       return source;
     }
     Expression variable = target.children().isEmpty() ? new Name(target.text()) : of(target);
+    // A target such as items[i] cannot be tracked, but the calls in the value still run.
     if (!(variable instanceof Name || variable instanceof Member)) {
       return blocks.evaluatedOnce(value, line);
     }
+    // member() has turned exports.a into the plain name a, which this assignment declares.
     boolean isExport = variable instanceof Name && target.type().equals("member_expression");
     // exports.a = a would only assign the variable to itself.
     if (!(isExport && variable.equals(value))) {
@@ -252,10 +257,13 @@ final class JavaScriptExpressions {
   }
 
   private void destructure(Node part, Expression source, boolean isArray, boolean isDeclaration) {
+    // In {a, ...rest}, the rest is approximated by the whole source.
     if (part.type().equals("rest_pattern")) {
       part.children().forEach(it -> assign(it, source, Optional.empty(), isDeclaration));
       return;
     }
+    // In {key: target = fallback}, the binding is all that follows the colon. Key and fallback are
+    // optional.
     Node binding = part.field("value").orElse(part);
     Node target = binding.field("left").orElse(binding);
     Expression element =

@@ -38,6 +38,8 @@ final class JavaScriptTranslator {
 
   private void statement(Node node) {
     switch (node.type()) {
+      // These only group statements. An ERROR node wraps unreadable code, which may still hold
+      // valid ones.
       case "program",
           "statement_block",
           "expression_statement",
@@ -48,6 +50,7 @@ final class JavaScriptTranslator {
           "sequence_expression",
           "ERROR" ->
           node.children().forEach(this::statement);
+      // These do nothing at run time. A bare string is a directive such as "use strict".
       case "empty_statement",
           "hash_bang_line",
           "string",
@@ -115,6 +118,7 @@ final class JavaScriptTranslator {
       blocks.declare(blocks.temporary(), module.get(), node.line());
     }
     for (Node clause : node.children()) {
+      // In TypeScript's import db = require('./db'), the clause itself names the module.
       module.or(() -> source(clause)).ifPresent(it -> bind(clause, it));
     }
   }
@@ -124,6 +128,7 @@ final class JavaScriptTranslator {
     switch (node.type()) {
       case "import_clause", "named_imports", "export_clause" ->
           node.children().forEach(it -> bind(it, module));
+      // A bare name, as in import db from './db', receives the default export.
       case "identifier" ->
           blocks.declare(node.text(), new Member(module, FileTree.DEFAULT), node.line());
       case "namespace_import", "namespace_export", "import_require_clause" ->
@@ -140,6 +145,7 @@ final class JavaScriptTranslator {
   private void export(Node node) {
     Optional<Import> module = source(node);
     if (module.isPresent()) {
+      // export * from './db' passes on all names of that module.
       if (node.hasToken("*")) {
         openImports.add(module.get().module());
       }
@@ -148,6 +154,8 @@ final class JavaScriptTranslator {
     }
     List<Node> decorators = JavaScriptDeclarations.decorators(node);
     for (Node part : node.children().subList(decorators.size(), node.children().size())) {
+      // The variables of a file are all visible to importers, so export { a as b } only needs to
+      // declare b.
       if (part.type().equals("export_clause")) {
         for (Node renamed : part.children()) {
           Name original = new Name(text(renamed, "name"));
@@ -157,6 +165,8 @@ final class JavaScriptTranslator {
       } else if (node.field("declaration").isEmpty()) {
         blocks.declare(FileTree.DEFAULT, expressions.of(part), node.line());
       } else {
+        // The decorators in "@Injectable() export class …" are children of the export, not of the
+        // class.
         if (part.type().endsWith("class_declaration")) {
           declarations.declareType(part, decorators);
         } else {
@@ -172,7 +182,8 @@ final class JavaScriptTranslator {
   private void variable(Node node) {
     Expression value = expressions.named(text(node, "name"), node.field("value"));
     Optional<Expression> type = node.field("type").flatMap(declarations::type);
-    node.field("name").ifPresent(target -> expressions.assign(target, value, type, true));
+    node.field("name")
+        .ifPresent(target -> expressions.assign(target, value, type, /* isDeclaration= */ true));
   }
 
   /**
@@ -192,6 +203,7 @@ final class JavaScriptTranslator {
       if (isDefault) {
         elseBranch = body;
       } else if (!statements.isEmpty()) {
+        // A case without statements shares the body of the next one, so it needs no branch.
         // The list is reversed, because the chain is built from the last case to the first.
         branches.add(0, body);
       }
@@ -212,8 +224,12 @@ final class JavaScriptTranslator {
             () -> {
               node.field("condition")
                   .ifPresent(it -> blocks.evaluatedOnce(expressions.of(it), it.line()));
+              // Only for…of and for…in have a left side, which is the loop variable.
               node.field("left")
-                  .ifPresent(it -> expressions.assign(it, element(node), Optional.empty(), true));
+                  .ifPresent(
+                      it ->
+                          expressions.assign(
+                              it, element(node), Optional.empty(), /* isDeclaration= */ true));
               node.field("body").ifPresent(this::statement);
             });
     isInSwitch = wasInSwitch;

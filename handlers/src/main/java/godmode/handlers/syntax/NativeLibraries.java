@@ -20,7 +20,12 @@ import java.util.zip.CRC32;
  * package, they are copied from the class path to the cache.
  */
 final class NativeLibraries {
+
+  /**
+   * The folder {@code native} beside the program's JAR file; empty if that file cannot be located.
+   */
   private final Optional<Path> packageFolder;
+
   private final Path cacheFolder;
 
   /** The path of a library, with {@code %s} for its name; empty on an unsupported platform. */
@@ -36,6 +41,7 @@ final class NativeLibraries {
     return new NativeLibraries(
         packageFolder(),
         CacheFolder.locate().resolve("native"),
+        // musl counts as an operating system of its own, for which no library exists.
         usesMusl() ? "musl" : System.getProperty("os.name"),
         System.getProperty("os.arch"));
   }

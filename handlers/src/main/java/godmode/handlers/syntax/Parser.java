@@ -25,6 +25,11 @@ public final class Parser {
     return parse(path, text, true);
   }
 
+  /**
+   * Parses a file.
+   *
+   * @param defersBodies whether the body of a function is translated only when it is first read
+   */
   private static FileTree parse(String path, String text, boolean defersBodies) {
     Language language = Language.of(path).orElseThrow();
     // The grammar lacks this form of TypeScript 5, and the plain form exports the same types.
@@ -41,6 +46,7 @@ public final class Parser {
         case CSHARP -> CsharpTranslator.translate(path, tree.root());
       };
     } catch (StackOverflowError e) {
+      // The line at which the stack overflowed is unknown, so the first is cited.
       throw SourceLimits.tooDeep(1);
     }
   }

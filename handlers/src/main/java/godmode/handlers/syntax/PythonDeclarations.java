@@ -21,6 +21,8 @@ final class PythonDeclarations {
 
   private final ScriptBlocks blocks;
   private final PythonExpressions expressions;
+
+  /** Translates a statement and adds the result to the current block. */
   private final Consumer<Node> statementTranslator;
 
   PythonDeclarations(
@@ -34,7 +36,7 @@ final class PythonDeclarations {
     blocks.add(
         definition(node).type().equals("class_definition")
             ? new Statement.Declare(type(node))
-            : new Statement.Define(function(node, false)));
+            : new Statement.Define(function(node, /* isMethod= */ false)));
   }
 
   /** The function or class itself, without the node that wraps it with its decorators. */
@@ -79,6 +81,7 @@ final class PythonDeclarations {
       return blocks.collect(
           () -> {
             function.field("body").ifPresent(statementTranslator);
+            // A generator is treated as returning the first value that it yields.
             scope.yielded().stream()
                 .findFirst()
                 .ifPresent(
@@ -95,6 +98,7 @@ final class PythonDeclarations {
     List<Assign> fields = new ArrayList<>();
     List<FunctionTree> methods = new ArrayList<>();
     for (Node member : node.field("body").map(Node::children).orElse(List.of())) {
+      // Of the other statements in a class body, only assignments to a plain name declare fields.
       if (!definition(member).type().equals("function_definition")) {
         for (Statement statement : blocks.collect(() -> statementTranslator.accept(member))) {
           if (statement instanceof Assign field && field.target() instanceof Name) {

@@ -94,6 +94,8 @@ final class PythonExpressions {
         yield of(node.field("name"));
       }
       case "yield" -> {
+        // The yielded value is recorded as the function's result; what the caller sends back is
+        // unknown.
         scope.yielded().add(blocks.evaluatedOnce(child(node, 0), node.line()));
         yield Expression.UNKNOWN;
       }
@@ -122,6 +124,7 @@ final class PythonExpressions {
 
   private Expression call(Node node) {
     Expression callee = of(node.field("function"));
+    // super() stands for the same object, whose inherited methods are found through its class.
     if (callee.equals(new Name("super"))) {
       return Expression.THIS;
     }
@@ -129,9 +132,11 @@ final class PythonExpressions {
         node.field("arguments")
             .map(it -> it.type().equals("argument_list") ? arguments(it) : List.of(argument(it)))
             .orElse(List.of());
+    // dict(host="db") equals a dictionary literal.
     if (callee.equals(new Name("dict"))) {
       return new Struct(Optional.empty(), arguments, node.line());
     }
+    // "…".format(…) on a literal template becomes a concatenation.
     if (callee instanceof Member method
         && method.name().equals("format")
         && method.object() instanceof Literal template) {
@@ -178,8 +183,10 @@ final class PythonExpressions {
       case "+" -> new Binary(Operator.PLUS, left, right);
       case "*" -> new Binary(Operator.TIMES, left, right);
       case "or" -> new Binary(Operator.OR, left, right);
+      // a and b yields b if a holds, and otherwise a falsy value.
       case "and" -> new Conditional(left, right, new Literal("false"));
       case "%" ->
+          // After a literal, % formats a string; otherwise it is taken for the remainder.
           left instanceof Literal template
               ? PythonStrings.percent(template, right, node.line())
               : new Opaque(List.of(left, right));
@@ -212,7 +219,7 @@ final class PythonExpressions {
    * computes.
    */
   private Expression comprehension(Node node) {
-    String element = blocks.temporary();
+    String elementVariable = blocks.temporary();
     List<Statement> body =
         blocks.collect(
             () -> {
@@ -224,7 +231,7 @@ final class PythonExpressions {
                   blocks.evaluatedOnce(child(clause, 0), clause.line());
                 }
               }
-              blocks.declare(element, of(node.field("body")), node.line());
+              blocks.declare(elementVariable, of(node.field("body")), node.line());
             });
     blocks.add(new Statement.Loop(body));
     if (node.type().equals("dictionary_comprehension")) {
@@ -232,7 +239,9 @@ final class PythonExpressions {
       return new Opaque(List.of());
     }
     return new Struct(
-        Optional.empty(), List.of(new Argument("", new Name(element), node.line())), node.line());
+        Optional.empty(),
+        List.of(new Argument("", new Name(elementVariable), node.line())),
+        node.line());
   }
 
   void assign(Node target, Expression value, Optional<Expression> type) {
@@ -240,6 +249,8 @@ final class PythonExpressions {
     switch (target.type()) {
       case "pattern_list", "tuple_pattern", "list_pattern" -> {
         List<Node> targets = target.children();
+        // a, b = x, y pairs targets with values. From any other value, each target gets some
+        // element.
         if (value instanceof Struct tuple && tuple.fields().size() == targets.size()) {
           for (int i = 0; i < targets.size(); i++) {
             assign(targets.get(i), tuple.fields().get(i).value(), Optional.empty());
@@ -254,6 +265,7 @@ final class PythonExpressions {
         blocks.add(new Assign(new Name(target.text()), value, type, isDeclaration, line));
       }
       default -> {
+        // A target such as items[i] cannot be tracked, but the calls in the value still run.
         if (of(target) instanceof Member member) {
           blocks.add(new Assign(member, value, type, false, line));
         } else {
@@ -284,6 +296,7 @@ final class PythonExpressions {
     List<Node> parts = hint.children();
     return switch (hint.type()) {
       case "identifier", "attribute" -> Optional.of(of(hint));
+      // Of a union such as Order | None, the first class counts.
       case "type", "union_type", "binary_operator" ->
           parts.stream().flatMap(it -> type(it).stream()).findFirst();
       case "generic_type", "subscript" ->

@@ -68,6 +68,10 @@ final class PythonStrings {
     return ScriptBlocks.concatenation(parts);
   }
 
+  /**
+   * The value for a placeholder, whose key is the name of an argument or the position of an unnamed
+   * one.
+   */
   private static Expression argument(String key, List<Argument> arguments) {
     for (int i = 0; i < arguments.size(); i++) {
       String name = arguments.get(i).name();
