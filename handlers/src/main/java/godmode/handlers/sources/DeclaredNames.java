@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  *
  * @param topLevel in Go and C#: types, functions, variables and namespaces, and the types whose
  *     methods it declares
+ * @param methods the names of its methods; in C# also each name with its first parameter's type,
+ *     such as {@code Handle(Order}
  * @param bases in C#: the names in the base lists of its types
  */
 record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> bases) {
@@ -107,6 +109,7 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
       if (isInGroup) {
         add(GO_GROUP_MEMBER, line, topLevel);
         isInGroup = !line.startsWith(")");
+        // Formatted Go code indents everything but top-level declarations.
       } else if (!line.isEmpty() && Character.isLetter(line.charAt(0))) {
         Matcher method = GO_METHOD.matcher(line);
         if (method.lookingAt()) {
@@ -114,6 +117,7 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
           methods.add(method.group(2));
         }
         add(GO_DECLARATION, line, topLevel);
+        // A group that closes on the same line has no members on the following lines.
         isInGroup = GO_GROUP.matcher(line).lookingAt() && !line.contains(")");
       }
     }
@@ -158,7 +162,10 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
     return length;
   }
 
-  /** After its name or a modifier, a method has a sign that most other lines lack there. */
+  /**
+   * A quick test before the slow pattern: a method is indented, and its first word is a modifier or
+   * is followed by a sign of a declaration.
+   */
   private static boolean mayBeJavaScriptMethod(String line) {
     int start = indentation(line);
     int end = start;
@@ -168,6 +175,8 @@ record DeclaredNames(Set<String> topLevel, Set<String> methods, Set<String> base
     while (end < line.length() && line.charAt(end) <= ' ') {
       end++;
     }
+    // The signs start a private name (#), type parameters (<), parameters, or a function-valued
+    // property (= and :). "p" stands for public, protected and private.
     return start > 0
         && end < line.length()
         && ("#<(=:".indexOf(line.charAt(end)) >= 0

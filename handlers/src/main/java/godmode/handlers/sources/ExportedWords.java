@@ -31,6 +31,7 @@ record ExportedWords(Set<String> words, boolean isOpen) {
         if (offset > wordStart) {
           String word = text.substring(wordStart, offset);
           words.add(word);
+          // Comparing the word first avoids running the slower pattern at every word.
           isOpen |=
               (word.equals("import") || word.equals("export") || word.equals("type"))
                   && STAR_IMPORT_OR_EXPORT

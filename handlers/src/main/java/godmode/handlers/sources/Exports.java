@@ -29,9 +29,16 @@ final class Exports {
 
   private final Language language;
   private final Collection<SourceFile> files;
+
+  /** In Go and C#: for each capitalized name, the folders whose files use it after a dot. */
   private final Map<String, Set<String>> foldersByName = new HashMap<>();
+
+  /** The folders that hold a program, which is a file where a process may start. */
   private final Set<String> programFolders = new HashSet<>();
+
+  /** The paths of the files where a process may start. */
   private final Set<String> programPaths = new HashSet<>();
+
   private final UnusedMethods unusedMethods;
   private boolean isIndexed;
 
@@ -57,16 +64,24 @@ final class Exports {
   }
 
   /**
-   * False for a function outside the program that no file names; in Go, none of another package.
+   * Whether the application may call a function. False only if it is declared outside the program's
+   * own code and no file uses its name.
+   *
+   * @param path the file that declares the function
+   * @param function the simple name of the function
    */
   boolean mayBeCalled(String path, String function) {
     boolean isGo = language == Language.GO;
     if (!isGo && language != Language.CSHARP) {
       index();
+      // Python and JavaScript: without a known program nothing shows which code is shared, and a
+      // program's own file always counts as used.
       return programPaths.isEmpty()
           || programPaths.contains(path)
           || !unusedMethods.contains(path, function);
     }
+    // The index holds only capitalized names, and a library calls a callback without any file
+    // naming it.
     if (!EXPORTED.matcher(function).matches() || CALLBACK.matcher(function).matches()) {
       return true;
     }
@@ -81,7 +96,8 @@ final class Exports {
     return programFolders.isEmpty()
         || isInProgram
         || foldersByName.getOrDefault(function, Set.of()).stream()
-            .anyMatch(it -> !isGo || !it.equals(folder));
+            // In Go, only a use from another package shows that the application needs the function.
+            .anyMatch(usingFolder -> !isGo || !usingFolder.equals(folder));
   }
 
   private void index() {

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param imports the modules as written; for Python's {@code from a import b}, also {@code a.b}
  * @param isProgram whether a process may start here
+ * @param isGenerated whether the file is left out as generated, minified or input of a generator
  */
 record FileOutline(List<String> imports, boolean isProgram, boolean isGenerated) {
 
@@ -54,12 +55,13 @@ record FileOutline(List<String> imports, boolean isProgram, boolean isGenerated)
   private static FileOutline scan(Language language, SourceFile file, String text) {
     String name = file.name();
     boolean isMinified = language == Language.JAVASCRIPT && isMinified(text);
-    // Wire's output makes the application's objects, and its input is left out of the build.
-    boolean isWiring = name.equals("wire_gen.go");
+    // Wire is a dependency injector for Go. Its generated file creates the application's objects
+    // and so is read, whereas its input is left out of the build.
+    boolean isWireOutput = name.equals("wire_gen.go");
     boolean isWireInput =
         language == Language.GO
             && (text.contains("build wireinject\n") || text.contains("build wireinject\r"));
-    if (isMinified || isWireInput || (!isWiring && hasGeneratedHeader(text))) {
+    if (isMinified || isWireInput || (!isWireOutput && hasGeneratedHeader(text))) {
       return new FileOutline(List.of(), false, true);
     }
     List<String> imports =

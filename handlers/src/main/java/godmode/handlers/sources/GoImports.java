@@ -25,8 +25,13 @@ final class GoImports implements ImportResolver {
               + "|math|mime|net|os|path|regexp|runtime|sync|testing|text|time|unicode)/.*");
 
   private final SourceFolders files;
+
+  /** Tells whether an import path names a known third-party library. */
   private final Predicate<String> isLibrary;
+
+  /** For each module path in a go.mod, the folders whose go.mod declares it. */
   private final Map<String, List<String>> foldersByModule = new HashMap<>();
+
   private final Set<String> moduleFolders = new HashSet<>();
 
   GoImports(SourceFolders files, Predicate<String> isLibrary) {
@@ -44,11 +49,12 @@ final class GoImports implements ImportResolver {
   }
 
   @Override
-  public List<SourceFile> resolve(SourceFile from, String module) {
-    for (String name : SourceFolders.ancestors(module)) {
+  public List<SourceFile> resolve(SourceFile from, String importPath) {
+    // Any leading part of the import path may be the module; the longest is tried first.
+    for (String modulePath : SourceFolders.ancestors(importPath)) {
       Optional<String> folder =
-          foldersByModule.getOrDefault(name, List.of()).stream()
-              .map(root -> SourceFolders.join(root, module.substring(name.length())))
+          foldersByModule.getOrDefault(modulePath, List.of()).stream()
+              .map(root -> SourceFolders.join(root, importPath.substring(modulePath.length())))
               .filter(path -> !files.in(path).isEmpty())
               .min(SourceFolders.nearestTo(from.folder()));
       if (folder.isPresent()) {
@@ -58,14 +64,17 @@ final class GoImports implements ImportResolver {
     List<String> ancestors = SourceFolders.ancestors(from.folder());
     // With a go.mod above the file, an import that matches no module is external.
     if (ancestors.stream().anyMatch(moduleFolders::contains)
-        || isLibrary.test(module)
-        || STANDARD_LIBRARY.matcher(module).matches()) {
+        || isLibrary.test(importPath)
+        || STANDARD_LIBRARY.matcher(importPath).matches()) {
       return List.of();
     }
     // Without one, tries ever shorter endings of the import path below the folders around the file.
-    for (int slash = module.indexOf('/'); slash >= 0; slash = module.indexOf('/', slash + 1)) {
+    for (int slash = importPath.indexOf('/');
+        slash >= 0;
+        slash = importPath.indexOf('/', slash + 1)) {
       for (String root : ancestors) {
-        String folder = SourceFolders.join(root, module.substring(slash));
+        String folder = SourceFolders.join(root, importPath.substring(slash));
+        // A Go package cannot import itself.
         if (!folder.equals(from.folder()) && !files.in(folder).isEmpty()) {
           return files.in(folder);
         }

@@ -55,11 +55,22 @@ final class JavaScriptImports implements ImportResolver {
     }
   }
 
+  /**
+   * A package of the repository that others can import by its name.
+   *
+   * @param folder the folder of its package.json
+   * @param main its entry file, relative to that folder
+   */
   private record WorkspacePackage(String folder, String main) {}
 
   private final SourceFolders files;
+
+  /** Tells whether an imported module is a known third-party library. */
   private final Predicate<String> isLibrary;
+
+  /** The aliases of each tsconfig.json or jsconfig.json, by the folder of that file. */
   private final Map<String, List<Alias>> aliasesByFolder = new HashMap<>();
+
   private final Map<String, WorkspacePackage> packagesByName = new HashMap<>();
 
   JavaScriptImports(SourceFolders files, Predicate<String> isLibrary) {
@@ -112,6 +123,7 @@ final class JavaScriptImports implements ImportResolver {
     addWorkspacePaths(module, candidates);
     Matcher conventional = CONVENTIONAL_ALIAS.matcher(module);
     if (conventional.matches()) {
+      // Such an alias starts at a project's root or its src folder, never at a folder below src.
       for (String folder : ancestors.stream().filter(it -> !isInsideSrc(it)).toList()) {
         candidates.add(SourceFolders.join(folder, "src/" + conventional.group(1)));
         candidates.add(SourceFolders.join(folder, conventional.group(1)));
@@ -119,11 +131,16 @@ final class JavaScriptImports implements ImportResolver {
     }
     return candidates.stream()
         .flatMap(path -> moduleAt(path).stream())
+        // A file that is named like the library it imports must not resolve to itself.
         .filter(file -> !file.path().equals(from.path()))
         .limit(1)
         .toList();
   }
 
+  /**
+   * Whether a folder lies below a {@code src} folder and is not the {@code src} of a nested
+   * project.
+   */
   private static boolean isInsideSrc(String folder) {
     return folder.lastIndexOf("src/") >= 0 && !folder.endsWith("/src");
   }

@@ -18,13 +18,19 @@ final class PythonImports implements ImportResolver {
   private static final String INIT = "__init__.py";
 
   private final SourceFolders files;
+
+  /** Tells whether an imported module is a known third-party library. */
   private final Predicate<String> isLibrary;
+
   private final Set<String> allFolders = new HashSet<>();
+
+  /** The paths of all folders, by their last segment. */
   private final Map<String, List<String>> foldersByName = new HashMap<>();
 
   /** The application imports through these folders, so they are not on its search path. */
   private final Set<String> packageFolders = new HashSet<>();
 
+  /** Relative imports work only inside a package, so these folders are packages too. */
   private final Set<String> foldersWithRelativeImports = new HashSet<>();
 
   PythonImports(SourceFolders files, Predicate<String> isLibrary) {
@@ -47,6 +53,10 @@ final class PythonImports implements ImportResolver {
     }
   }
 
+  /**
+   * Notes each folder that a dotted import passes through, such as {@code shop} in {@code
+   * shop.orders}.
+   */
   private void addPackages(String[] segments) {
     for (int i = 0; i + 1 < segments.length; i++) {
       for (String folder : foldersByName.getOrDefault(segments[i], List.of())) {
@@ -94,6 +104,8 @@ final class PythonImports implements ImportResolver {
         return Optional.of(path);
       }
     }
+    // Otherwise tries any folder with the import's first name whose parent is not a package, and so
+    // may be on the search path.
     return isKnownLibrary
         ? Optional.empty()
         : foldersByName.getOrDefault(topLevelName, List.of()).stream()
@@ -119,7 +131,10 @@ final class PythonImports implements ImportResolver {
         .min(SourceFolders.nearestTo(from.folder()));
   }
 
-  /** Django puts the folder of {@code manage.py} on the search path, even if it is a package. */
+  /**
+   * Whether imports treat a folder as a package, which keeps it off the search path. The
+   * repository's root is always on that path, and so is the folder of Django's {@code manage.py}.
+   */
   private boolean isUsedAsPackage(String folder) {
     return !folder.isEmpty()
         && (packageFolders.contains(folder) || foldersWithRelativeImports.contains(folder))

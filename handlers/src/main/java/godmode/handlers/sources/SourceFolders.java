@@ -28,6 +28,12 @@ final class SourceFolders {
   private final Map<String, DeclaredNames> declaredNames = new HashMap<>();
   private final Map<String, ExportedWords> exportedWords = new HashMap<>();
 
+  /**
+   * Indexes the files by path and by folder.
+   *
+   * @param ownFiles the files of the application itself
+   * @param sharedFiles the other files of the repository, which the application may import
+   */
   SourceFolders(Language language, List<SourceFile> ownFiles, List<SourceFile> sharedFiles) {
     this.language = language;
     this.ownFiles = ownFiles.stream().filter(this::isSource).toList();
@@ -83,6 +89,7 @@ final class SourceFolders {
   boolean mayExport(SourceFile file, String name) {
     ExportedWords exported =
         exportedWords.computeIfAbsent(file.path(), path -> ExportedWords.of(file));
+    // A file is open if it has an "import *" or "export *", whose names are not in its text.
     return exported.isOpen() || exported.words().contains(name);
   }
 
@@ -108,6 +115,7 @@ final class SourceFolders {
   static String join(String folder, String relative) {
     Deque<String> segments = new ArrayDeque<>();
     for (String segment : (folder + "/" + relative).split("/", -1)) {
+      // ".." cancels the folder before it; without such a folder it stays in the path.
       if (segment.equals("..") && !segments.isEmpty() && !segments.getLast().equals("..")) {
         segments.removeLast();
       } else if (!segment.isEmpty() && !segment.equals(".")) {

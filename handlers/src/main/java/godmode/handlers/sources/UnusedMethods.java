@@ -36,6 +36,8 @@ final class UnusedMethods {
   private final Map<String, List<SourceFile>> filesByWord = new HashMap<>();
   private final Map<String, List<TypeTree>> typesByName = new HashMap<>();
   private final Map<String, List<Method>> methodsByPath = new HashMap<>();
+
+  /** For each name, the methods in which it occurs; empty if code that may run anyway uses it. */
   private final Map<String, Optional<Set<String>>> callersByName = new HashMap<>();
 
   /** A method that only a use of its name can start, with its lines. */
@@ -63,6 +65,7 @@ final class UnusedMethods {
     while (!pending.isEmpty()) {
       Optional<Set<String>> callers =
           callersByName.computeIfAbsent(pending.remove(), this::callersOf);
+      // An empty Optional means that code which may run anyway uses the name.
       if (callers.isEmpty()) {
         return true;
       }
@@ -99,6 +102,9 @@ final class UnusedMethods {
     return Optional.of(callers);
   }
 
+  /**
+   * The methods of a file that no framework can call, so that only a use of their name starts them.
+   */
   private List<Method> methodsOf(SourceFile file) {
     return methodsByPath.computeIfAbsent(
         file.path(),
@@ -107,29 +113,37 @@ final class UnusedMethods {
           return typesOf(file)
               .filter(it -> isPlain(it, 0))
               .flatMap(it -> it.methods().stream())
+              // Frameworks call methods such as "onInit" or "handle" by convention.
               .filter(it -> !Libraries.words().matches("callbacks", it.name()))
-              .filter(it -> it.decorators().stream().allMatch(UnusedMethods::isPlainDecorator))
+              .filter(it -> it.decorators().stream().allMatch(UnusedMethods::registersNothing))
               .filter(it -> it.line() >= 1 && it.line() <= lines.size())
               .map(it -> new Method(it.name(), it.line(), lastLine(lines, it.line())))
               .toList();
         });
   }
 
-  private static boolean isPlainDecorator(Expression decorator) {
+  /** Whether a decorator, such as {@code staticmethod}, leaves its method unknown to frameworks. */
+  private static boolean registersNothing(Expression decorator) {
     return Libraries.words().matches("plain-decorators", Parts.lastName(decorator));
   }
 
   /** Whether a class inherits from no class of a library that may call its methods. */
   private boolean isPlain(TypeTree type, int depth) {
+    // A mixin is combined with unknown classes, which may call its methods. "plain-bases" lists
+    // library classes, such as ABC, that call none.
     return depth < MAX_BASE_DEPTH
         && !Libraries.words().matches("mixins", type.name())
         && type.bases().stream()
             .map(Parts::lastName)
-            .allMatch(it -> Libraries.words().matches("plain-bases", it) || isOwnPlain(it, depth));
+            .allMatch(
+                it ->
+                    Libraries.words().matches("plain-bases", it)
+                        || isPlainBaseInRepository(it, depth));
   }
 
-  private boolean isOwnPlain(String base, int depth) {
+  private boolean isPlainBaseInRepository(String base, int depth) {
     List<TypeTree> baseTypes = typesByName.computeIfAbsent(base, this::typesNamed);
+    // With no class of that name the base comes from a library, and with several it is ambiguous.
     return baseTypes.size() == 1 && isPlain(baseTypes.get(0), depth + 1);
   }
 

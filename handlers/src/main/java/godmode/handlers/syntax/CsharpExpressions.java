@@ -39,6 +39,7 @@ final class CsharpExpressions {
 
   private CsharpExpressions() {}
 
+  /** Translates the child that has this field name in the grammar; unknown if there is none. */
   static Expression field(Node node, String name) {
     return node.field(name).map(CsharpExpressions::of).orElse(Expression.UNKNOWN);
   }
@@ -60,7 +61,7 @@ final class CsharpExpressions {
           children(node, "member_binding_expression").stream()
               .findFirst()
               .map(binding -> member(field(node, "condition"), binding))
-              .orElseGet(() -> parts(node));
+              .orElseGet(() -> opaque(node));
       case "element_access_expression" -> index(node);
       case "invocation_expression" -> call(node);
       case "object_creation_expression" ->
@@ -78,7 +79,7 @@ final class CsharpExpressions {
               field(node, "condition"), field(node, "consequence"), field(node, "alternative"));
       case "prefix_unary_expression" -> prefixed(node);
       // A trailing "!" only suppresses warnings about null.
-      case "postfix_unary_expression" -> node.hasToken("!") ? last(node) : parts(node);
+      case "postfix_unary_expression" -> node.hasToken("!") ? last(node) : opaque(node);
       case "typeof_expression" ->
           new Call(
               new Name("typeof"),
@@ -96,7 +97,7 @@ final class CsharpExpressions {
           "array_creation_expression",
           "implicit_array_creation_expression" ->
           last(node);
-      default -> parts(node);
+      default -> opaque(node);
     };
   }
 
@@ -122,7 +123,10 @@ final class CsharpExpressions {
     return children.isEmpty() ? Expression.UNKNOWN : of(children.get(children.size() - 1));
   }
 
-  private static Expression parts(Node node) {
+  /**
+   * An expression whose value is unknown. Its children are kept, because they may contain calls.
+   */
+  private static Expression opaque(Node node) {
     return new Opaque(node.children().stream().map(CsharpExpressions::of).toList());
   }
 
@@ -137,6 +141,7 @@ final class CsharpExpressions {
   private static Expression index(Node node) {
     Expression object = field(node, "expression");
     List<Argument> keys = arguments(node);
+    // a[0] becomes "some element of a", a["key"] the member a.key, and a computed key a.get(key).
     if (keys.size() == 1 && keys.get(0).value() instanceof Literal key) {
       return key.text().matches("\\d+") ? new Element(object) : new Member(object, key.text());
     }
@@ -162,12 +167,12 @@ final class CsharpExpressions {
         default -> {}
       }
     }
-    Optional<Node> name = node.field("function").map(it -> it.field("name").orElse(it));
+    Optional<Node> methodName = node.field("function").map(it -> it.field("name").orElse(it));
     return new Call(
         callee,
         arguments,
-        name.map(CsharpExpressions::typeArguments).orElse(List.of()),
-        name.orElse(node).line());
+        methodName.map(CsharpExpressions::typeArguments).orElse(List.of()),
+        methodName.orElse(node).line());
   }
 
   private static Expression creation(Node node, Optional<Expression> type) {
@@ -192,21 +197,23 @@ final class CsharpExpressions {
   }
 
   private static List<Argument> fields(Node initializer) {
-    boolean isNested = initializer.type().equals("initializer_expression");
+    boolean hasBraces = initializer.type().equals("initializer_expression");
     List<Argument> fields = new ArrayList<>();
     for (Node element : initializer.children()) {
-      List<Node> parts = element.children();
+      List<Node> children = element.children();
       // A pair is "Name = value", or "{ key, value }" in the initializer of a dictionary.
       boolean isPair =
-          parts.size() == 2
+          children.size() == 2
               && (element.type().equals("assignment_expression")
-                  || (isNested && element.type().equals("initializer_expression")));
+                  || (hasBraces && element.type().equals("initializer_expression")));
       fields.add(
           isPair
               ? new Argument(
-                  parts.get(0).text().replaceAll("[\\[\\]\"]", ""),
-                  of(parts.get(1)),
+                  // The key may be written as ["key"] or "key"; only the bare name is kept.
+                  children.get(0).text().replaceAll("[\\[\\]\"]", ""),
+                  of(children.get(1)),
                   element.line())
+              // An element without a key has the empty name.
               : new Argument("", of(element), element.line()));
     }
     return fields;
@@ -218,16 +225,19 @@ final class CsharpExpressions {
    */
   private static Expression anonymous(Node node) {
     List<Argument> fields = new ArrayList<>();
-    String name = "";
+    // Holds the name before "=" until its value follows, and is empty otherwise.
+    String pendingName = "";
     for (Node part : node.children()) {
+      // An identifier is a field's name if "=" follows it; otherwise it is a value, as in "new { id
+      // }".
       boolean isName =
-          name.isEmpty()
+          pendingName.isEmpty()
               && part.type().equals("identifier")
               && node.text().contains(part.text() + " = ");
       if (!isName) {
-        fields.add(new Argument(name, of(part), part.line()));
+        fields.add(new Argument(pendingName, of(part), part.line()));
       }
-      name = isName ? part.text() : "";
+      pendingName = isName ? part.text() : "";
     }
     return new Struct(Optional.empty(), fields, node.line());
   }
@@ -240,6 +250,7 @@ final class CsharpExpressions {
       } else if (part.type().equals("interpolation")) {
         Optional<Node> value =
             part.children().stream()
+                // Skips the braces, the alignment and the format, as in {price,8:F2}.
                 .filter(it -> !it.type().startsWith("interpolation_"))
                 .findFirst();
         text =
@@ -266,8 +277,8 @@ final class CsharpExpressions {
   }
 
   /**
-   * Translates {@code value ?? throw …}. Checking a call's result is a decision; checking a
-   * parameter is left out.
+   * Translates {@code value ?? throw …}. A check of a call's result is kept as a branch that may
+   * fail, whereas a null check of a variable is left out.
    */
   private static Expression required(Expression value, Node thrown) {
     return value instanceof Call || value instanceof Await
@@ -294,6 +305,7 @@ final class CsharpExpressions {
 
   private static String argumentName(Node argument) {
     List<Node> parts = argument.children();
+    // In an attribute, the parser shows "Name = value" as one assignment.
     if (parts.size() == 1 && parts.get(0).type().equals("assignment_expression")) {
       return argumentName(parts.get(0));
     }
@@ -321,7 +333,10 @@ final class CsharpExpressions {
     };
   }
 
-  /** The type of a base or a parameter, which is a call if it has type arguments. */
+  /**
+   * The type of a base or a parameter. The shared tree keeps type arguments only in calls, so a
+   * generic type is written as a call.
+   */
   static Optional<Expression> typeWithArguments(Node node) {
     List<Expression> arguments = typeArguments(node);
     return type(node)
@@ -335,6 +350,10 @@ final class CsharpExpressions {
         .toList();
   }
 
+  /**
+   * The name without type arguments and without a qualifier, such as {@code System.} or {@code
+   * global::}.
+   */
   static String simpleName(Node node) {
     String text = node.text();
     int end = text.indexOf('<') < 0 ? text.length() : text.indexOf('<');

@@ -68,11 +68,12 @@ final class CsharpStatements {
                         .map(value -> CsharpExpressions.ofType(value, type))
                         .orElse(Expression.UNKNOWN),
                     type,
-                    true,
+                    /* declares= */ true,
                     it.line()))
         .toList();
   }
 
+  /** Translates the children that have this field name in the grammar. */
   private List<Statement> field(Node node, String name) {
     return block(node.fields(name));
   }
@@ -101,9 +102,9 @@ final class CsharpStatements {
                   CsharpExpressions.field(node, "condition"),
                   field(node, "consequence"),
                   field(node, "alternative")));
-      case "switch_statement" -> breaking(false, () -> cases(node));
+      case "switch_statement" -> withBreakTarget(/* endsLoop= */ false, () -> cases(node));
       case "for_statement", "foreach_statement", "while_statement", "do_statement" ->
-          breaking(true, () -> loop(node));
+          withBreakTarget(/* endsLoop= */ true, () -> loop(node));
       case "try_statement" ->
           List.of(
               new Try(
@@ -125,6 +126,7 @@ final class CsharpStatements {
   }
 
   private static Optional<Expression> operand(Node node) {
+    // The keyword "this" is a token and not a child.
     return node.hasToken("this")
         ? Optional.of(Expression.THIS)
         : node.children().stream().findFirst().map(CsharpExpressions::of);
@@ -138,15 +140,18 @@ final class CsharpStatements {
     if (node.hasToken("+=") && target instanceof Member) {
       return new Evaluate(new Call(target, List.of(new Argument("", value, line)), line));
     }
+    // The shared tree assigns only to variables and members. For the discard "_" or a target such
+    // as a[i], only the calls in the value matter.
     if (target.equals(new Name("_")) || !(target instanceof Name || target instanceof Member)) {
       return new Evaluate(value);
     }
     if (node.hasToken("+=")) {
       value = new Binary(Operator.PLUS, target, value);
     } else if (!node.hasToken("=") && !node.hasToken("??=")) {
+      // The result of other operators, such as "-=", is not computed.
       value = new Opaque(List.of(value));
     }
-    return new Assign(target, value, Optional.empty(), false, line);
+    return new Assign(target, value, Optional.empty(), /* declares= */ false, line);
   }
 
   private static List<Statement> using(Node node, List<Statement> body) {
@@ -155,6 +160,7 @@ final class CsharpStatements {
             .flatMap(it -> variables(it).stream())
             .toList();
     if (resources.isEmpty()) {
+      // In "using (expression)", the resource has no variable, hence the empty name.
       return List.of(new Using(operand(node).orElse(Expression.UNKNOWN), "", body));
     }
     List<Statement> nestedBody = body;
@@ -185,7 +191,8 @@ final class CsharpStatements {
     return new Catch(types, body, node.line());
   }
 
-  private List<Statement> breaking(boolean endsLoop, Supplier<List<Statement>> translation) {
+  /** Runs a translation in which {@code break} leaves a loop, or else a switch. */
+  private List<Statement> withBreakTarget(boolean endsLoop, Supplier<List<Statement>> translation) {
     boolean previous = breakEndsLoop;
     breakEndsLoop = endsLoop;
     List<Statement> translated = translation.get();
@@ -196,13 +203,14 @@ final class CsharpStatements {
   private List<Statement> loop(Node node) {
     List<Statement> translated = new ArrayList<>(field(node, "initializer"));
     List<Statement> body = new ArrayList<>(field(node, "condition"));
+    // Only foreach has these fields: "left" is its variable and "right" its collection.
     for (Node variable : node.fields("left")) {
       body.add(
           new Assign(
               new Name(variable.text()),
               new Element(CsharpExpressions.field(node, "right")),
               node.field("type").flatMap(CsharpExpressions::type),
-              true,
+              /* declares= */ true,
               node.line()));
     }
     body.addAll(field(node, "body"));
@@ -223,6 +231,7 @@ final class CsharpStatements {
                   .toList());
       if (section.hasToken("default")) {
         defaultBody = body;
+        // A case label without statements shares the body of the next one.
       } else if (!body.isEmpty()) {
         List<Statement> otherwise = new ArrayList<>();
         currentBranch.add(new If(Expression.UNKNOWN, body, otherwise));

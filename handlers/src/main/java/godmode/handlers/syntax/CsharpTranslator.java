@@ -53,6 +53,7 @@ final class CsharpTranslator {
   private void declare(Node node) {
     switch (node.type()) {
       case "using_directive" ->
+          // The last child is the imported name, also after an alias.
           node.children().stream()
               .reduce((earlier, later) -> later)
               .map(Node::text)
@@ -80,17 +81,23 @@ final class CsharpTranslator {
         Name name = new Name(parameter.name());
         Member field = new Member(Expression.THIS, parameter.name());
         fields.add(
-            new Assign(name, Expression.UNKNOWN, parameter.type(), true, parameterList.line()));
-        body.add(new Assign(field, name, Optional.empty(), false, parameterList.line()));
+            new Assign(
+                name,
+                Expression.UNKNOWN,
+                parameter.type(),
+                /* declares= */ true,
+                parameterList.line()));
+        body.add(
+            new Assign(field, name, Optional.empty(), /* declares= */ false, parameterList.line()));
       }
       methods.add(
           new FunctionTree(
               FunctionTree.CONSTRUCTOR,
               parameters(parameterList),
               body,
-              List.of(),
-              Optional.empty(),
-              false,
+              /* decorators= */ List.of(),
+              /* result= */ Optional.empty(),
+              /* isAsync= */ false,
               parameterList.line()));
     }
     node.field("body").ifPresent(body -> addMembers(body, fields, methods));
@@ -141,9 +148,9 @@ final class CsharpTranslator {
                     List.of(
                         new Statement.Return(
                             Optional.of(new Expression.Await(request)), request.line())),
-                    List.of(),
-                    Optional.empty(),
-                    true,
+                    /* decorators= */ List.of(),
+                    /* result= */ Optional.empty(),
+                    /* isAsync= */ true,
                     method.line()));
   }
 
@@ -153,6 +160,7 @@ final class CsharpTranslator {
             .flatMap(it -> it.children().stream())
             .filter(it -> it.hasToken("get"))
             .flatMap(it -> it.field("body").stream())
+            // Only a getter of the form "get => value" has a single expression as its value.
             .filter(it -> it.type().equals("arrow_expression_clause"))
             .findFirst();
     Optional<Expression> type = node.field("type").flatMap(CsharpExpressions::type);
@@ -161,17 +169,19 @@ final class CsharpTranslator {
             .or(() -> getter)
             .map(it -> CsharpExpressions.ofType(it, type))
             .orElse(Expression.UNKNOWN);
-    return new Assign(new Name(name(node)), value, type, true, node.line());
+    return new Assign(new Name(name(node)), value, type, /* declares= */ true, node.line());
   }
 
   /** A method, a constructor, a local function or a lambda. */
   static FunctionTree function(Node node) {
-    Optional<Node> result = node.field("returns").or(() -> node.field("type"));
-    Optional<Node> task = result.filter(it -> TASK.matcher(it.text()).matches());
+    // The grammar calls the return type "returns" in a method and "type" in a local function or a
+    // lambda.
+    Optional<Node> returnType = node.field("returns").or(() -> node.field("type"));
+    Optional<Node> taskType = returnType.filter(it -> TASK.matcher(it.text()).matches());
     Optional<Expression> resultType =
-        task.isPresent()
-            ? CsharpExpressions.typeArguments(task.get()).stream().findFirst()
-            : result.flatMap(CsharpExpressions::type);
+        taskType.isPresent()
+            ? CsharpExpressions.typeArguments(taskType.get()).stream().findFirst()
+            : returnType.flatMap(CsharpExpressions::type);
     List<Expression> decorators = new ArrayList<>(attributes(node));
     if (node.field("parameters")
         .filter(it -> EXTENSION_PARAMETERS.matcher(it.text()).matches())
@@ -181,13 +191,14 @@ final class CsharpTranslator {
     boolean isAsync =
         CsharpExpressions.children(node, "modifier").stream()
             .anyMatch(it -> it.text().equals("async"));
+    // A function that returns a task is asynchronous even without the modifier.
     return new FunctionTree(
         node.type().equals("constructor_declaration") ? FunctionTree.CONSTRUCTOR : name(node),
         node.field("parameters").map(CsharpTranslator::parameters).orElse(List.of()),
         node.body(() -> body(node)),
         decorators,
         resultType,
-        isAsync || task.isPresent(),
+        isAsync || taskType.isPresent(),
         node.line());
   }
 
@@ -204,9 +215,10 @@ final class CsharpTranslator {
                         new Name(name(typeParameter)),
                         new Name(FunctionTree.TYPE_ARGUMENT),
                         Optional.empty(),
-                        true,
+                        /* declares= */ true,
                         typeParameter.line())));
     for (Node initializer : CsharpExpressions.children(function, "constructor_initializer")) {
+      // ": base(…)" and ": this(…)" call another constructor before the body runs.
       if (initializer.hasToken("base") || initializer.hasToken("this")) {
         Member constructor = new Member(Expression.THIS, FunctionTree.CONSTRUCTOR);
         List<Argument> arguments = CsharpExpressions.arguments(initializer);
@@ -221,6 +233,7 @@ final class CsharpTranslator {
   }
 
   private static List<Parameter> parameters(Node parameterList) {
+    // A lambda such as "x => …" has one parameter and no list.
     if (parameterList.type().equals("implicit_parameter")) {
       return List.of(new Parameter(parameterList.text(), Optional.empty(), Optional.empty()));
     }

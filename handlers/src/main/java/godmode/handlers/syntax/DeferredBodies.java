@@ -29,6 +29,9 @@ final class DeferredBodies {
 
   private static final Cleaner CLEANER = Cleaner.create();
 
+  /**
+   * Closes the native tree once: after the last translation, or when this object is unreachable.
+   */
   private final Cleaner.Cleanable closing;
 
   /** The bodies that are not translated yet, and one for the file itself. */
@@ -73,8 +76,13 @@ final class DeferredBodies {
   }
 
   private final class Body extends AbstractList<Statement> {
+
+    /** The line of the function. */
     private final int line;
+
+    /** Produces the statements; null once it has run. */
     private volatile @Nullable Supplier<List<Statement>> translation;
+
     private List<Statement> statements = List.of();
 
     Body(Supplier<List<Statement>> translation, int line) {

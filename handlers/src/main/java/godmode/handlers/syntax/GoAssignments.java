@@ -16,6 +16,14 @@ import java.util.stream.Stream;
 
 /** Translates Go's assignments. Only the first result of a call is a value. */
 record GoAssignments(GoExpressions expressions) {
+
+  /**
+   * Translates an assignment or a declaration.
+   *
+   * @param targets the nodes on its left side
+   * @param valueField the grammar's name for the child that holds the right side
+   * @param declares whether the targets are new variables, as with {@code :=} and {@code var}
+   */
   List<Statement> assign(Node node, List<Node> targets, String valueField, boolean declares) {
     List<Expression> values =
         node.field(valueField).stream()
@@ -23,6 +31,7 @@ record GoAssignments(GoExpressions expressions) {
                 it -> it.type().equals("expression_list") ? it.children().stream() : Stream.of(it))
             .map(expressions::of)
             .toList();
+    // Without a target, as in "case <-done:", only the calls on the right side matter.
     if (targets.isEmpty()) {
       return List.of(new Evaluate(new Opaque(values)));
     }
@@ -30,14 +39,18 @@ record GoAssignments(GoExpressions expressions) {
     List<Statement> assignments = new ArrayList<>();
     for (int i = 0; i < targets.size(); i++) {
       Node targetNode = targets.get(i);
+      // In "a, err := f()", the targets after the first have no expression of their own.
       Expression value = i < values.size() ? values.get(i) : Expression.UNKNOWN;
       Expression target =
           declares ? expressions.declare(targetNode.text()) : expressions.of(targetNode);
       if (node.hasToken("+=")) {
         value = new Binary(Operator.PLUS, target, value);
       } else if (!declares && !node.hasToken("=")) {
+        // The result of other operators, such as "-=", is not computed.
         value = new Opaque(List.of(value));
       }
+      // The shared tree assigns only to variables and members; table[key] becomes a call that
+      // stores.
       assignments.add(
           target instanceof Name || target instanceof Member
               ? new Assign(target, value, type, declares, node.line())

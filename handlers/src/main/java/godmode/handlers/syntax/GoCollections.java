@@ -45,6 +45,7 @@ record GoCollections(GoExpressions expressions) {
   /** A literal of a map whose keys are names, which unlike those of a struct are evaluated. */
   Optional<Expression> map(Node literal) {
     List<Node> entries = literal.field("body").map(Node::children).orElse(List.of());
+    // A map with only string keys needs no evaluation, and is translated like a struct.
     if (literal.field("type").filter(it -> it.type().equals("map_type")).isEmpty()
         || entries.size() > MAX_ENTRIES
         || entries.stream()
@@ -81,6 +82,8 @@ record GoCollections(GoExpressions expressions) {
   Optional<Statement> rangeKey(Node clause) {
     List<Node> targets = GoAssignments.targets(clause);
     Expression table = expressions.field(clause, "right");
+    // The key matters only if both key and value are named. A call as the table would be evaluated
+    // a second time.
     if (targets.size() != 2 || targets.get(0).text().equals("_") || table instanceof Call) {
       return Optional.empty();
     }
@@ -89,7 +92,7 @@ record GoCollections(GoExpressions expressions) {
             expressions.declare(targets.get(0).text()),
             operation(table, "%key", clause),
             Optional.empty(),
-            true,
+            /* declares= */ true,
             clause.line()));
   }
 
@@ -97,15 +100,15 @@ record GoCollections(GoExpressions expressions) {
     return node.type().equals("identifier");
   }
 
-  private static Expression empty(Node at) {
-    return new Struct(Optional.empty(), List.of(), at.line());
+  private static Expression empty(Node location) {
+    return new Struct(Optional.empty(), List.of(), location.line());
   }
 
   private static Expression operation(
-      Expression collection, String name, Node at, Expression... arguments) {
+      Expression collection, String name, Node location, Expression... arguments) {
     return new Call(
         new Member(collection, name),
-        Stream.of(arguments).map(it -> new Argument("", it, at.line())).toList(),
-        at.line());
+        Stream.of(arguments).map(it -> new Argument("", it, location.line())).toList(),
+        location.line());
   }
 }
