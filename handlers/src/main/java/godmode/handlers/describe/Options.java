@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates the options of calls, such as their channel and acknowledgment, by the rules of their
- * libraries. A declaration is a call that declares a queue, an exchange or a binding.
+ * libraries. A declaration is a call that declares a queue, an exchange or a binding. A {@link
+ * Binding} is an argument with its value; it is conditional if only some paths through the code set
+ * it. A gap is a part of a text whose value is unknown.
  */
 final class Options {
   /** The name of a queue that the broker names itself. */
@@ -65,7 +67,10 @@ final class Options {
 
   private final Trace trace;
   private final Texts texts;
+
+  /** Gives the version of a library that the application uses, if it is known. */
   private final Function<Library, Optional<String>> versions;
+
   private final IdentityHashMap<LibraryObject, HandlerOptions> optionsByCall =
       new IdentityHashMap<>();
   private final IdentityHashMap<LibraryObject, Arguments> argumentsOfCalls =
@@ -77,7 +82,11 @@ final class Options {
   /** The constants that configure a library, such as Celery's; collected on first use. */
   private @Nullable Arguments settingConstants;
 
-  /** A search for an option of a value of which only the type is known. */
+  /**
+   * A search for an option of a value of which only the type is known.
+   *
+   * @param names the names of the arguments that can hold the option
+   */
   private record Lookup(Library library, String type, List<String> names, HandlerOption option) {}
 
   Options(Trace trace, Texts texts, Function<Library, Optional<String>> versions) {
@@ -94,6 +103,7 @@ final class Options {
     HandlerOptions options = optionsByCall.get(use.call());
     if (options == null) {
       options = evaluate(use, List.of());
+      // Only calls that send or consume messages have a queue that may be declared.
       List<Use> declarations =
           use.action() == Action.SEND || use.action().consumes()
               ? declarations(use, options)
@@ -105,13 +115,14 @@ final class Options {
         options = options.completedBy(deadLettersBeside(use));
       }
       options = withoutIgnoredBindings(use, options);
+      // A temporary queue disappears with its consumer, whatever its declaration says.
       if (use.action().consumes()
           && options.names(HandlerOption.CHANNEL).contains(TEMPORARY_QUEUE)) {
         Setting notDurable =
             new Setting(
                 HandlerOption.DURABLE,
                 "false",
-                false,
+                /* isDefault= */ false,
                 "Consume a durable queue with a fixed name, so that messages wait while the consumer restarts",
                 use.at());
         options = new HandlerOptions(List.of(notDurable)).completedBy(options);
@@ -179,11 +190,14 @@ final class Options {
         .settings()
         .forEach(it -> settings.put(it.option(), it));
     for (Use declaration : declarations) {
+      // The library may have rules that read routing only for consumers, so the declaration is
+      // evaluated once more with the action of the consumer.
       Use asConsumer =
           new Use(use.action(), use.name(), declaration.call(), use.function(), declaration.at());
       for (Setting setting : of(declaration).settings()) {
         // To a sender, only the durability of the queue matters.
         if (!isSend || setting.option() == HandlerOption.DURABLE) {
+          // Exchanges and binding keys add up; for any other option, the first value wins.
           settings.merge(
               setting.option(), setting, (old, next) -> isRouting(old) ? union(old, next) : old);
         }
@@ -205,7 +219,7 @@ final class Options {
             .flatMap(it -> Stream.of(it.value().split(",", -1)))
             .distinct()
             .collect(Collectors.joining(","));
-    return new Setting(first.option(), names, false, first.change(), first.at());
+    return new Setting(first.option(), names, /* isDefault= */ false, first.change(), first.at());
   }
 
   private HandlerOptions evaluate(Use use, List<Use> declarations) {
@@ -225,6 +239,11 @@ final class Options {
         .orElseGet(() -> evaluateFrom(use, sources));
   }
 
+  /**
+   * Applies the library's rules to a call.
+   *
+   * @param sources the groups of arguments to search, in the order of precedence
+   */
   private HandlerOptions evaluateFrom(Use use, List<Arguments> sources) {
     Library library = use.call().library();
     Set<HandlerOption> decidedOptions = EnumSet.noneOf(HandlerOption.class);
@@ -243,17 +262,27 @@ final class Options {
         settingFrom(rule, use, arguments).ifPresent(settings::add);
       } else if (rule.fallback().isPresent()) {
         decidedOptions.add(rule.option());
+        // A rule that names no arguments has a fixed value. Any other default counts only if the
+        // call has no unreadable options, which might set the value.
         // The default counts only if no unreadable options may set the value.
         if (rule.from().isEmpty() || sources.stream().noneMatch(Arguments::hasUnknownOptions)) {
           settings.add(
-              new Setting(rule.option(), rule.fallback().get(), true, rule.change(), use.at()));
+              new Setting(
+                  rule.option(),
+                  rule.fallback().get(),
+                  /* isDefault= */ true,
+                  rule.change(),
+                  use.at()));
         }
       }
     }
     return new HandlerOptions(settings);
   }
 
-  /** Whether it depends on a branch if the rule applies. */
+  /**
+   * Whether the rule's condition tests an argument that only some paths set, so that the option
+   * stays unknown. For options that name something, a guess is accepted.
+   */
   private boolean isUndecidable(OptionRule rule, Use use, List<Arguments> sources) {
     return !rule.when().isEmpty()
         && !NAMING_OPTIONS.contains(rule.option())
@@ -263,12 +292,17 @@ final class Options {
             .anyMatch(Binding::isConditional);
   }
 
+  /** Whether the rule lists no calls and so holds for all, or lists the call's name or action. */
   private static boolean isFor(OptionRule rule, Use use) {
     return rule.calls().isEmpty()
         || (rule.calls().contains(use.name()) && !ACTION_WORDS.contains(use.name()))
         || rule.calls().contains(EnumSpelling.of(use.action()));
   }
 
+  /**
+   * Whether the rule is for this call and this version of the library, and each argument that it
+   * tests matches its pattern. A missing argument is tested as an empty text.
+   */
   private boolean applies(OptionRule rule, Use use, List<Arguments> sources) {
     return isFor(rule, use)
         && ((rule.since().isEmpty() && rule.before().isEmpty())
@@ -301,9 +335,11 @@ final class Options {
     List<LibraryObject> chain = use.call().chain();
     LibraryObject root = chain.get(chain.size() - 1);
     // A value of which only the declared type is known, such as an injected client, was configured
-    // by another call.
+    // by another call. A library that offers several transports, as NestJS does, gets its options
+    // from setup calls instead, which are already among the sources.
     boolean isMadeElsewhere =
         root.origin() == LibraryObject.Origin.DECLARATION && library.transports().isEmpty();
+    // Some libraries, such as Celery, also read settings from constants in any file.
     if (!isMadeElsewhere && !library.readsConstants()) {
       return List.of();
     }
@@ -322,6 +358,8 @@ final class Options {
             .toList();
     List<Use> ofSameType =
         libraryCalls.stream().filter(it -> isSameType(it.call().type(), lookup.type())).toList();
+    // If no call makes this type, any call of the library may hold the option. That does not apply
+    // to names, which differ from one client to the next.
     List<Binding> arguments =
         (ofSameType.isEmpty() && !NAMING_OPTIONS.contains(lookup.option())
                 ? libraryCalls
@@ -349,25 +387,35 @@ final class Options {
     }
     Arguments loadedConstants = settingConstants;
     return names.stream()
-        .filter(Libraries::namesConstant)
+        /* Only names with an underscore are distinctive enough. */ .filter(
+            Libraries::namesConstant)
         .flatMap(name -> loadedConstants.find(name).stream())
         .limit(1)
         .toList();
   }
 
+  /** The setting that the arguments give; empty if they disagree or are set only on some paths. */
   private Optional<Setting> settingFrom(OptionRule rule, Use use, List<Binding> arguments) {
     List<Optional<String>> meanings =
         arguments.stream().map(it -> meaning(rule, use, it.value())).distinct().toList();
+    // An argument that the library's rule implies is written nowhere in the code.
     SourceLocation location = arguments.get(0).isSetByRule() ? use.at() : arguments.get(0).at();
     boolean mayBeUnset =
         !NAMING_OPTIONS.contains(rule.option())
             && arguments.stream().anyMatch(Binding::isConditional);
     return meanings.size() > 1 || mayBeUnset
         ? Optional.empty()
-        : meanings.get(0).map(it -> new Setting(rule.option(), it, false, rule.change(), location));
+        : meanings
+            .get(0)
+            .map(
+                it ->
+                    new Setting(
+                        rule.option(), it, /* isDefault= */ false, rule.change(), location));
   }
 
   private Optional<String> meaning(OptionRule rule, Use use, Value value) {
+    // Unless the rule has a table that translates the written values, they are the names
+    // themselves.
     if (NAMING_OPTIONS.contains(rule.option()) && rule.values().isEmpty()) {
       return names(rule.option(), use, value);
     }
@@ -388,10 +436,13 @@ final class Options {
         return Optional.of(meaning.value());
       }
     }
+    // A number is converted to seconds by the rule's factor.
     if (text.matches("\\d{1,15}(\\.\\d{1,15})?")) {
       return Optional.of(
           Texts.plain(new BigDecimal(text).multiply(BigDecimal.valueOf(rule.scale()))));
     }
+    // If the rule has a table of values, a text that it lacks is unknown. Otherwise only switches
+    // and keywords such as "at-least-once" are passed on; other text may be a secret.
     // Only switches and keywords such as "at-least-once" are passed on; other text may be a secret.
     return Optional.of(text)
         .filter(
@@ -419,12 +470,14 @@ final class Options {
         : Optional.of(knownNames).filter(it -> !it.isEmpty());
   }
 
+  /** Whether it is an expression such as {@code queue.name}, which stands for its object. */
   private static boolean isNameMember(LibraryObject object) {
     return object.origin() == LibraryObject.Origin.MEMBER && object.type().equals("name");
   }
 
   /** An object can stand for a name: a declared queue, an exchange, or the class of a message. */
   private List<String> names(Value value) {
+    // A constant of the library, such as an enum value, is read as text below.
     if (value instanceof LibraryObject object && !object.isConstant()) {
       Optional<LibraryObject> declaration = object.madeBy(Action.DECLARE);
       return declaration.isPresent()
@@ -433,9 +486,9 @@ final class Options {
                       Action.DECLARE,
                       declaration.get().type(),
                       declaration.get(),
-                      "",
+                      /* function= */ "",
                       SourceLocation.startOf("")),
-                  List.of())
+                  /* declarations= */ List.of())
               .names(HandlerOption.CHANNEL)
           : Stream.of("exchange", "queue")
               .flatMap(
@@ -453,11 +506,14 @@ final class Options {
       return List.of(job.simpleName());
     }
     if (value instanceof Instance instance) {
+      // A message is named after its class. A type that only wraps an unknown string, as in Go,
+      // says nothing about the name.
       return instance.isUnknownScalar() ? List.of() : List.of(instance.typeName());
     }
     if (value instanceof Value.Either either) {
       return either.choices().stream().flatMap(it -> names(it).stream()).distinct().toList();
     }
+    // A list of one variable, such as [topic], is named as that variable is.
     if (value instanceof Fields list
         && list.entries().size() == 1
         && list.entries().get(0).value() instanceof Value.Variable onlyItem) {

@@ -32,7 +32,10 @@ final class ReceiveLoops {
     return finder.loops;
   }
 
-  /** Assigns each receiving call to the innermost loop that has work after it; returns the rest. */
+  /**
+   * Assigns each receiving call to the innermost loop that has work after it; returns the rest. A
+   * call that opens a stream of messages counts as receiving.
+   */
   private List<Use> unassigned(List<Step> steps) {
     List<Use> unassignedReceives = new ArrayList<>();
     for (Step step : steps) {
@@ -56,6 +59,7 @@ final class ReceiveLoops {
     return Step.flatten(steps).dropWhile(it -> !receive.equals(it)).skip(1);
   }
 
+  /** Whether any step calls a library or unknown code; the other steps are only control flow. */
   private static boolean hasWork(Stream<Step> steps) {
     return steps.anyMatch(it -> it instanceof Use || it instanceof Opaque);
   }

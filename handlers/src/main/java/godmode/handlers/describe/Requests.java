@@ -14,11 +14,16 @@ import java.util.stream.Stream;
 /**
  * The requests of an application to other services.
  *
+ * @param all the calls that send a request, in any part of the program
  * @param awaitedByRoutes those for which a route waits before it responds
  * @param plugIns the calls that get a client as an argument, and may change it
  */
 record Requests(List<Use> all, List<Use> awaitedByRoutes, List<Use> plugIns) {
-  /** A shared function is reached by many handlers, mostly with the same client. */
+
+  /**
+   * The most requests kept for one line of code. A shared function is reached by many handlers,
+   * mostly with the same client.
+   */
   private static final int MAX_PER_LINE = 8;
 
   static Requests in(Trace trace) {

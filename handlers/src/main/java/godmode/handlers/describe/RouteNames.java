@@ -48,6 +48,12 @@ final class RouteNames {
   /** The methods and the path as a registration writes them, without those of routers above it. */
   record Written(List<String> methods, String path) {}
 
+  /**
+   * Reads the methods and the path of a route. An empty method means that none is stated.
+   *
+   * @param fromMethodName the arguments that the name of the handler implies, such as the HTTP
+   *     method for a function named {@code get}
+   */
   Written written(Step.Use registration, List<Binding> fromMethodName) {
     LibraryObject call = registration.call();
     Arguments ownArguments = ownArguments(call, fromMethodName);
@@ -85,11 +91,10 @@ final class RouteNames {
             .map(it -> texts.sketch(it.value()))
             .orElse("");
     // In ASP.NET Core, a template that starts with "/" or "~/" ignores that of its controller.
-    boolean isAbsolute =
-        path.startsWith("~/")
-            || (path.startsWith("/")
-                && ownArguments.find("class").isPresent()
-                && call.library().globals().contains("Route"));
+    boolean isControllerAction = ownArguments.find("class").isPresent();
+    // Only ASP.NET Core has a global name "Route", which is its attribute.
+    boolean isAspNetAction = isControllerAction && call.library().globals().contains("Route");
+    boolean isAbsolute = path.startsWith("~/") || (path.startsWith("/") && isAspNetAction);
     String fullPath =
         (isAbsolute ? "" : prefix(call, MAX_MOUNT_DEPTH))
             + "/"
@@ -97,10 +102,7 @@ final class RouteNames {
             + "/"
             + path.substring(path.startsWith("~") ? 1 : 0);
     // An action without any template has the conventional route of ASP.NET Core MVC.
-    if (fullPath.matches("/+")
-        && ownArguments.find("class").isPresent()
-        && !isAbsolute
-        && call.library().globals().contains("Route")) {
+    if (fullPath.matches("/+") && isAspNetAction && !isAbsolute) {
       fullPath = "/[controller]/[action]";
     }
     String controller =
@@ -111,6 +113,7 @@ final class RouteNames {
     String action = ownArguments.find("function").map(it -> texts.sketch(it.value())).orElse("");
     String normalizedPath =
         normalize(fullPath.replace("[controller]", controller).replace("[action]", action));
+    // A gap is a part of the path whose value is unknown.
     return path.contains(Texts.GAP)
         ? List.of()
         : written.methods().stream()
@@ -140,6 +143,10 @@ final class RouteNames {
     return METHODS.contains(method) ? method : "";
   }
 
+  /**
+   * The path prefixes of the routers on which a call is made, outermost first. A mount is a call
+   * that puts one router below another, such as {@code app.use("/api", router)}.
+   */
   private String prefix(LibraryObject call, int mountsLeft) {
     StringBuilder prefix = new StringBuilder();
     for (LibraryObject link : call.chain()) {
@@ -156,6 +163,7 @@ final class RouteNames {
 
   private String ownPrefix(LibraryObject link) {
     return link.arguments().stream()
+        // The prefix is an argument of its own, or a field of an options object.
         .flatMap(
             argument ->
                 argument.value() instanceof Fields options && !argument.name().equals("prefix")

@@ -20,7 +20,10 @@ final class Setups {
     this.texts = texts;
   }
 
-  /** Those that may hold for a call. Events are taken to use a broker if one is set up. */
+  /**
+   * The arguments of the setups that may hold for a call and name a broker as their transport.
+   * Events are taken to use a broker if one is set up.
+   */
   List<Arguments> of(Use use) {
     return fitting(use).stream().filter(it -> product(use, it).isPresent()).toList();
   }
@@ -28,9 +31,12 @@ final class Setups {
   /** The product or the type of component that a call talks to. */
   String target(Use use) {
     List<Optional<String>> products =
+        // A request can also go directly to a service, so setups without a broker count for it.
         (use.action() == Action.CALL ? fitting(use) : of(use))
             .stream().map(it -> product(use, it)).distinct().toList();
     String libraryTarget = use.call().library().target();
+    // If the setups of a message name different brokers, it is only known that some broker is used.
+    // A request then keeps the library's default target.
     // If the setups name different brokers, it is only known that some broker is used.
     if (products.size() > 1 && use.action() != Action.CALL) {
       return "broker";
@@ -61,6 +67,7 @@ final class Setups {
         .toList();
   }
 
+  /** The broker that the setup's transport stands for; empty if it names none. */
   private Optional<String> product(Use use, Arguments setup) {
     return setup
         .find("transport")

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Finds what a call of a library talks to. */
 final class Targets {
+
+  /** The prefix that marks a target as a product or a type, and not a component. */
   static final String TECHNOLOGY = "technology:";
 
   /** The scheme, the credentials, the host, the port and the path of an address. */
@@ -58,12 +60,15 @@ final class Targets {
     String kind = TECHNOLOGY + setups.target(use);
     Arguments arguments = Arguments.ofChain(use.call());
     String address = text(arguments, "address", "url", "host", "HostName", "connectionString");
+    // Only a request to a service has a route; a store or a broker has just a host.
     if (use.action() != Action.CALL) {
       return new Target(kind, addressPart(address, "host").flatMap(componentByHost).orElse(""), "");
     }
     String base = text(arguments, "base", "baseUrl", "baseAddress", "prefixUrl");
     // A client that is set up elsewhere gets a relative path, whose first part is no host.
     boolean isRelative = base.isEmpty() && RELATIVE_PATH.matcher(address).matches();
+    // An address with a scheme ignores the base address. A relative one gets a leading slash even
+    // without a base, so that its host is empty.
     String fullAddress =
         !isRelative && (base.isEmpty() || address.contains("://")) ? address : base + "/" + address;
     String host =
@@ -78,6 +83,7 @@ final class Targets {
             .orElse("");
     String method = RouteNames.method(text(arguments, "method"));
     Arguments ownArguments = Arguments.ofCall(use.call());
+    // In RPC libraries such as gRPC, the service and the procedure take the place of the path.
     String procedure =
         Stream.of("path", "cmd", "pattern")
             .filter(it -> Libraries.words().matches("procedures", use.call().library().name()))

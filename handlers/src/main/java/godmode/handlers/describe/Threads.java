@@ -24,7 +24,7 @@ final class Threads {
   private static Step joined(Step step) {
     if (step instanceof Background thread
         && Step.flatten(thread.body()).anyMatch(Repeat.class::isInstance)) {
-      return new Invocation(joined(thread.body()), false);
+      return new Invocation(joined(thread.body()), /* isResultUsed= */ false);
     }
     if (step instanceof Invocation call) {
       return new Invocation(joined(call.body()), call.isResultUsed());

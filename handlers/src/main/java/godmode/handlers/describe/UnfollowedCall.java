@@ -21,13 +21,30 @@ public record UnfollowedCall(
     SourceLocation at) {
 
   static UnfollowedCall of(Step step, Trace trace, Failures failures) {
+    // An opaque call is one on a collaborator, such as a repository. The other kind of step only
+    // marks that the handler waits for unknown code.
     if (!(step instanceof Step.Opaque call)) {
       return new UnfollowedCall(
-          "", false, Handler.OnError.UNKNOWN, "", ((Step.Unfollowed) step).at());
+          /* procedure= */ "",
+          /* isOnCollaborator= */ false,
+          Handler.OnError.UNKNOWN,
+          /* function= */ "",
+          ((Step.Unfollowed) step).at());
     }
+    // With generated clients, as in gRPC, a method whose code is missing may be a remote procedure.
     return trace.callsProcedures() && !call.name().isEmpty()
-        ? new UnfollowedCall(call.name(), true, failures.onError(call), call.function(), call.at())
-        : new UnfollowedCall("", true, Handler.OnError.UNKNOWN, call.function(), call.at());
+        ? new UnfollowedCall(
+            call.name(),
+            /* isOnCollaborator= */ true,
+            failures.onError(call),
+            call.function(),
+            call.at())
+        : new UnfollowedCall(
+            /* procedure= */ "",
+            /* isOnCollaborator= */ true,
+            Handler.OnError.UNKNOWN,
+            call.function(),
+            call.at());
   }
 
   public boolean mayBeRemote() {
@@ -37,6 +54,14 @@ public record UnfollowedCall(
   /** The request that it is, if another service has its procedure. */
   public Handler.Effect asEffect() {
     return new Handler.Effect(
-        Handler.EffectKind.CALL, "", "", true, onError, "", HandlerOptions.NONE, function, at);
+        Handler.EffectKind.CALL,
+        /* target= */ "",
+        /* route= */ "",
+        /* awaited= */ true,
+        onError,
+        /* library= */ "",
+        HandlerOptions.NONE,
+        function,
+        at);
   }
 }

@@ -29,7 +29,12 @@ public final class Walks {
   private static final int UNFOLLOWED_MAX = 30;
 
   final Trace trace;
+
+  /**
+   * The handlers as described for earlier deployments, for reuse by those with the same settings.
+   */
   final List<Description> descriptions = new ArrayList<>();
+
   private final IdentityHashMap<Run, List<ReceiveLoops.Loop>> loops = new IdentityHashMap<>();
   private final IdentityHashMap<Run, Optional<List<Step>>> sendingPrograms =
       new IdentityHashMap<>();
@@ -41,6 +46,7 @@ public final class Walks {
    * The steps of one handler.
    *
    * @param order its effects in the order in which they run
+   * @param failures tells what becomes of an error in each of its steps
    * @param unfollowed its calls whose code was not found
    */
   record Body(List<Placed> order, Failures failures, List<Step> unfollowed) {}
@@ -72,6 +78,11 @@ public final class Walks {
     return trace;
   }
 
+  /**
+   * The loops that receive messages in a piece of the program.
+   *
+   * @param mayRepeat whether the whole piece runs repeatedly, as a scheduled job does
+   */
   List<ReceiveLoops.Loop> loops(Run run, boolean mayRepeat) {
     return loops.computeIfAbsent(run, it -> ReceiveLoops.in(it.steps(), mayRepeat));
   }
@@ -107,6 +118,10 @@ public final class Walks {
                     .toList()));
   }
 
+  /**
+   * Whether a step runs unknown code that may use a store or a service. Unknown code that only gets
+   * the message does not count.
+   */
   private static boolean isUnfollowed(Step step) {
     return step instanceof Step.Unfollowed
         || (step instanceof Step.Opaque opaque && opaque.doubt() == Step.Doubt.MAY_USE_ANYTHING);

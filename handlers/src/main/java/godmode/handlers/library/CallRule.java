@@ -15,10 +15,11 @@ import java.util.regex.Pattern;
  * @param on matches the types that it is called on
  * @param isOverride whether it describes methods of the application's subclasses that the library
  *     calls
- * @param isDistinct whether the name alone proves it, on a value of unknown origin
+ * @param isDistinct whether the name alone identifies the call, even on a value of unknown origin
  * @param when the patterns that arguments must match, by their names
  * @param parameters the names of the arguments, by position
  * @param sets further arguments, unless the call has its own of that name
+ * @param does the effect of the call
  * @param isAsync whether the call only starts the work
  * @param handler the arguments that hold the function to run
  * @param methods matches the methods to run, if the handler is a class or an object

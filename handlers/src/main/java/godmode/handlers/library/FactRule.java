@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
  * How a library writes one fact, such as the size of a pool. A "site" is a call or an object in the
  * code.
  *
+ * @param library the name of the library
  * @param file matches the names of the files to search
  * @param words a file is parsed for this rule only if its text has all of them
  * @param name matches the name of the function or type

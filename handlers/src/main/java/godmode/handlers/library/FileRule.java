@@ -4,10 +4,10 @@ import godmode.code.libraries.LibraryNames;
 import java.util.regex.Pattern;
 
 /**
- * Routes that a framework finds by the place of their file.
+ * Routes that a framework finds by the place of their file, as Next.js does.
  *
- * @param file matches the file's path, and has the group {@code path}
- * @param export its name matches the exports that are handlers
+ * @param file matches the file's path; its group {@code path} gives the path of the route
+ * @param export the rule whose name pattern matches the file's exports that are handlers
  */
 public record FileRule(Pattern file, CallRule export) {
   static FileRule read(LibraryNames entry) {

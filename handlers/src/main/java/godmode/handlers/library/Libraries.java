@@ -33,11 +33,14 @@ public final class Libraries {
 
   private final Language language;
   private final List<Library> libraries;
+
+  /** The cached result of {@link #rootWords()}. */
   private @Nullable TextSearch rootWords;
 
   private Libraries(Language language) {
     this.language = language;
     String folder = "/godmode/handlers/libraries/" + language.name().toLowerCase(Locale.ROOT) + "/";
+    // Timeouts and pool sizes are described in a file of their own, and added to each library.
     Map<String, LibraryNames> limitsByLibrary = new LinkedHashMap<>();
     LibraryNames.entriesOf(folder + "limits.yaml")
         .forEach(it -> limitsByLibrary.put(it.one("library"), it));
@@ -69,6 +72,7 @@ public final class Libraries {
   /** The library that a module belongs to. */
   public Optional<Library> containing(String module) {
     return libraries.stream()
+        // The fit is the length of the matching import, so the most specific library wins.
         .filter(it -> it.fit(module) > 0)
         .max(Comparator.comparingInt(it -> it.fit(module)));
   }
@@ -81,6 +85,8 @@ public final class Libraries {
   }
 
   private boolean needsNoImport(Library library) {
+    // In C#, globals are the type names of any library, so only its namespaces show whether it
+    // needs an import. Elsewhere they are built-in names, such as fetch.
     return language == Language.CSHARP
         ? library.imports().stream().anyMatch(IMPLICIT_NAMESPACES::contains)
         : !library.globals().isEmpty();
@@ -95,6 +101,8 @@ public final class Libraries {
   }
 
   private TextSearch findRootWords() {
+    // These are the names of settings that a library such as Celery reads from constants in any
+    // file.
     Stream<String> settings =
         libraries.stream()
             .filter(Library::readsConstants)

@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One library. Its rules are read when an application first uses it. */
+/**
+ * One library, as an entry of a YAML file describes it. Its rules are read when an application
+ * first uses it. A limit is a timeout, a pool size or a similar bound.
+ */
 public final class Library {
   private final LibraryNames entry;
   private final Optional<LibraryNames> limitsEntry;
@@ -86,7 +89,10 @@ public final class Library {
     return options;
   }
 
-  /** Whether its calls set limits, be they its own or those of a client that it changes. */
+  /**
+   * Whether its calls set limits, be they its own or those of a client that it changes as a
+   * plug-in. A timer that ends the process on shutdown does not count, because it limits no call.
+   */
   public boolean hasLimits() {
     return limits().stream().anyMatch(it -> !it.isStopTimer()) || Entries.isSet(entry, "plug-in");
   }
@@ -105,6 +111,7 @@ public final class Library {
 
   /** Whether it starts handlers or sends messages, so that a file which imports it matters. */
   public synchronized boolean startsTracing() {
+    // A mount puts routes below a prefix, so its file is needed for their paths.
     if (startsTracing == null) {
       startsTracing =
           calls().stream()

@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a library gets one of its limits from.
+ * Where a library gets one of its limits from, such as a timeout or a pool size.
  *
- * @param program its name in a chain of limits
+ * @param program the name under which reports show the owner of the limit; by default the library's
+ * @param side whether it limits a server, a client or the whole process
  * @param on the type of the value that has the limit; empty if each request has it
  * @param when the patterns that arguments must match, by their names
  * @param from names of arguments, of which the first that is given counts

@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * One of the routes that a router makes for a class.
+ * One of the routes that a router makes for a class, such as a view set of Django REST framework.
  *
+ * @param method the HTTP method
  * @param path what follows the path of the class; may be empty
- * @param runs the method that serves it, and then those that the library's version of it calls
- * @param inheritedFrom the library's classes that have that method
- * @param decorated if not empty, it holds for each method whose decorator has these arguments
+ * @param runs the name of the class's method that serves the route, followed by the methods that
+ *     the library's implementation of it calls
+ * @param inheritedFrom matches the library's base classes that have the serving method
+ * @param decorated if not empty, the rule holds for each method whose decorator has these arguments
  */
 public record ResourceRule(
     String method,

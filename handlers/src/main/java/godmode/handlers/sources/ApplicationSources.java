@@ -29,7 +29,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The files of one application in one language, and those that it imports. Not thread-safe. */
+/**
+ * The files of one application in one language, and those that it imports. Not thread-safe.
+ *
+ * <p>A root is a file in which tracing starts. A program is a file with an entry point, such as
+ * {@code main}. A unit is what an import names: a Go package, or else a file.
+ */
 public final class ApplicationSources implements Sources {
 
   /** A method name that more files declare is too common to tell which one is meant. */
@@ -51,14 +56,27 @@ public final class ApplicationSources implements Sources {
   /** The application's files and all that they import, without generated ones. */
   private final Map<String, SourceFile> reachable = new LinkedHashMap<>();
 
+  /** The paths of the application's own files and of those in referenced C# projects. */
   private final Set<String> ownPaths = new HashSet<>();
+
   private final Map<String, List<SourceFile>> importersByUnit = new HashMap<>();
   private final Set<String> importedModules = new LinkedHashSet<>();
+
+  /**
+   * This index and the next two give the files that declare a top-level name, a method, or a
+   * subtype of a base type.
+   */
   private final Map<String, List<SourceFile>> filesByName = new HashMap<>();
+
   private final Map<String, List<SourceFile>> filesByMethod = new HashMap<>();
   private final Map<String, List<SourceFile>> filesByBase = new HashMap<>();
+
+  /** Caches {@link #declaring} by the path of the asking file and the name. */
   private final Map<Map.Entry<String, String>, List<FileTree>> declaringFiles = new HashMap<>();
+
+  /** Caches {@link #imported} by the path of the importing file, the module and the name. */
   private final Map<List<String>, List<FileTree>> importedFiles = new HashMap<>();
+
   private final Exports exports;
   private boolean hasIndexedNames;
 
@@ -157,6 +175,10 @@ public final class ApplicationSources implements Sources {
     return language;
   }
 
+  /**
+   * The files that use a traced library, their importers, and the files that are routes by their
+   * location.
+   */
   @Override
   public List<FileTree> roots() {
     Set<SourceFile> roots = new LinkedHashSet<>();
@@ -177,6 +199,8 @@ public final class ApplicationSources implements Sources {
         .flatMap(rule -> files.own().stream().filter(file -> rule.covers(file.path())))
         .filter(file -> reachable.containsKey(file.path()))
         .forEach(roots::add);
+    // In Go and C#, a program reaches the files beside it without an import. A C# program may reach
+    // any root; another program counts if its own unit holds a root.
     // In Go and C#, a program reaches the files beside it without an import.
     for (SourceFile file : files.own()) {
       if (files.outline(file).isProgram()
@@ -209,6 +233,9 @@ public final class ApplicationSources implements Sources {
     return Collections.unmodifiableSet(importedModules);
   }
 
+  /**
+   * Whether an import means code of the repository: a file, or a folder without a file of its own.
+   */
   @Override
   public boolean isOwn(FileTree from, String module) {
     return files
@@ -233,8 +260,10 @@ public final class ApplicationSources implements Sources {
                     !hasManyFilesPerModule || files.declaredNames(file).topLevel().contains(name)));
   }
 
+  /** The files that may provide a name through a wildcard import of the module. */
   @Override
   public List<FileTree> openlyImported(FileTree from, String module, String name) {
+    // A Go or C# module is searched by name anyway, so a wildcard makes no difference.
     if (language == Language.GO || language == Language.CSHARP) {
       return imported(from, module, name);
     }
@@ -244,6 +273,7 @@ public final class ApplicationSources implements Sources {
             .filter(file -> files.mayExport(file, name)));
   }
 
+  /** The other files that may declare a name which needs no import, as only Go and C# allow. */
   @Override
   public List<FileTree> declaring(FileTree from, String name) {
     return language == Language.GO || language == Language.CSHARP
@@ -294,14 +324,19 @@ public final class ApplicationSources implements Sources {
     return parse(lookUp(filesByBase, base).stream());
   }
 
+  /**
+   * Whether a file lies outside the folders of all programs, and so in a shared project, while no
+   * reachable file matches the pattern. A program in the repository's root contains every file.
+   */
   @Override
-  public boolean isSharedWithout(FileTree file, Pattern code) {
+  public boolean isSharedWithout(FileTree file, Pattern usagePattern) {
     List<SourceFile> programs =
         files.own().stream().filter(it -> files.outline(it).isProgram()).toList();
     return !programs.isEmpty()
         && programs.stream()
             .noneMatch(it -> it.folder().isEmpty() || file.path().startsWith(it.folder() + "/"))
-        && reachable.values().stream().noneMatch(it -> code.matcher(it.text().orElse("")).find());
+        && reachable.values().stream()
+            .noneMatch(it -> usagePattern.matcher(it.text().orElse("")).find());
   }
 
   @Override

@@ -31,7 +31,10 @@ final class CsharpImports implements ImportResolver {
       Pattern.compile("<(?:PackageId|AssemblyName)>([\\w.]+)<");
 
   private final SourceFolders files;
+
+  /** The files of the application's projects and of all projects that they reference. */
   private final List<SourceFile> linkedFiles;
+
   private final Predicate<String> isLibrary;
 
   CsharpImports(SourceFolders files, Predicate<String> isLibrary) {
@@ -97,6 +100,7 @@ final class CsharpImports implements ImportResolver {
     return isLibrary.test(module) || module.startsWith("Microsoft.") || module.startsWith("System")
         ? List.of()
         : Stream.concat(files.own().stream(), linkedFiles.stream())
+            // The top-level names of a C# file include its namespaces.
             .filter(file -> files.declaredNames(file).topLevel().contains(module))
             .distinct()
             .toList();
