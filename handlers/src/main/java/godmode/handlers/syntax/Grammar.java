@@ -85,6 +85,7 @@ final class Grammar {
 
   private static Grammar load(String name) {
     NativeLibraries libraries = NativeLibraries.ofThisProcess();
+    // The native core of tree-sitter is set up only once, before the first grammar.
     if (LOADED.isEmpty()) {
       // Without this property, the binding unpacks another copy to the temporary folder.
       Path binding = libraries.find("tree-sitter");
@@ -96,7 +97,7 @@ final class Grammar {
           name, TSLanguage.load(libraryPath, "tree_sitter_" + name.replace('-', '_')));
     } catch (LinkageError | RuntimeException e) {
       throw new UnparsableSourceException(
-          1,
+          /* line= */ 1,
           "the system refuses to load its parser; keep godmode and its cache on a file system"
               + " that is not mounted with noexec");
     }

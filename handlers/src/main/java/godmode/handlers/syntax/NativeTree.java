@@ -25,7 +25,13 @@ final class NativeTree implements AutoCloseable {
   private final TSTree tree;
   private final TSTreeCursor cursor;
 
+  /** Frees the native memory of the tree and the cursor. */
   private final Runnable release;
+
+  /**
+   * Present if the bodies of functions are translated only when they are first read. It then frees
+   * the native memory after the last of them.
+   */
   private final Optional<DeferredBodies> deferred;
 
   NativeTree(Grammar grammar, byte[] source, boolean defersBodies) {
@@ -70,7 +76,7 @@ final class NativeTree implements AutoCloseable {
     if (root.hasError()) {
       rejectRepairs(root);
     }
-    return node(root, 0, 0);
+    return node(root, /* field= */ 0, /* depth= */ 0);
   }
 
   /**
@@ -137,6 +143,7 @@ final class NativeTree implements AutoCloseable {
         && (Character.isLetterOrDigit(source[end]) || source[end] == '_')) {
       end++;
     }
+    // The name is certainly complete only if a known delimiter follows it.
     return end > start && end < source.length && " .,:;=()[]{}\n".indexOf(source[end]) >= 0
         ? end
         : -1;

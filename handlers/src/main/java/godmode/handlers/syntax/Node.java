@@ -18,7 +18,12 @@ final class Node {
   private final NativeTree tree;
   private final TSNode node;
 
+  /**
+   * The grammar's name for its role in its parent, such as {@code condition}; empty if it has none.
+   */
   private final String fieldInParent;
+
+  /** The number of its ancestors. */
   private final int depth;
 
   /** The number of its type; -1 until it is first needed. */
@@ -121,6 +126,8 @@ final class Node {
 
   /** The end of a name is found in the text, which is faster than a native call. */
   private int end() {
+    // The shortcut is taken only if the type is already known, because asking for it is a native
+    // call too.
     int end = symbol >= 0 && NAME_TYPES.contains(type()) ? tree.endOfPlainName(start()) : -1;
     return end >= 0 ? end : NativeCalls.endByte(node);
   }

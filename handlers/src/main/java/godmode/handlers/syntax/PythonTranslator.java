@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Translates the statements of a Python file to the common tree. */
+/**
+ * Translates the statements of a Python file from tree-sitter's syntax tree to the tree that all
+ * languages share. The texts in quotes are node types and field names of tree-sitter's Python
+ * grammar.
+ */
 final class PythonTranslator {
   private static final Set<String> CATCH_ALL_TYPES = Set.of("Exception", "BaseException");
 
@@ -41,6 +45,7 @@ final class PythonTranslator {
     switch (node.type()) {
       case "module", "block", "expression_statement", "else_clause", "finally_clause", "ERROR" ->
           node.children().forEach(this::statement);
+      // These have no effect. A string that stands alone is a docstring.
       case "pass_statement", "future_import_statement", "string", "ellipsis" -> {}
       case "import_statement" -> node.children().forEach(this::importModule);
       case "import_from_statement" -> importNames(node);
@@ -59,6 +64,7 @@ final class PythonTranslator {
           blocks.add(new Statement.Return(first(node).map(expressions::of), node.line()));
       case "raise_statement" ->
           blocks.add(new Statement.Throw(expressions.of(first(node)), node.line()));
+      // The shared tree has one statement for both, because each skips the rest of the loop's body.
       case "break_statement", "continue_statement" ->
           blocks.add(new Statement.Continue(node.line()));
       default -> blocks.add(new Statement.Evaluate(expressions.of(node)));
@@ -117,16 +123,24 @@ final class PythonTranslator {
   /** {@code +=} extends a list in place. What it does to other values is not followed. */
   private Expression augmented(Node node) {
     Optional<Node> variable = node.field("left").filter(it -> it.type().equals("identifier"));
+    // Only += on a plain variable is treated as the extension of a list.
     if (variable.isEmpty() || !node.hasToken("+=")) {
       return expressions.of(node);
     }
     return new Expression.Call(
         // No method of a program can begin with a percent sign, so it marks a built-in operation.
         new Expression.Member(expressions.of(variable), "%extend"),
-        List.of(new Expression.Argument("", expressions.of(node.field("right")), node.line())),
+        List.of(
+            new Expression.Argument(
+                /* name= */ "", expressions.of(node.field("right")), node.line())),
         node.line());
   }
 
+  /**
+   * Translates one branch of an {@code if}.
+   *
+   * @param alternatives the {@code elif} and {@code else} clauses that follow it
+   */
   private void translateIf(Node branch, List<Node> alternatives) {
     if (branch.type().equals("else_clause")) {
       statement(branch);
@@ -153,6 +167,7 @@ final class PythonTranslator {
     for (int i = cases.size() - 1; i >= 0; i--) {
       Node clause = cases.get(i);
       List<Statement> body = block(clause.field("consequence"));
+      // The wildcard "case _" without a guard is the default case.
       boolean matchesAll =
           clause.field("guard").isEmpty()
               && first(clause).filter(pattern -> pattern.text().equals("_")).isPresent();
@@ -166,6 +181,8 @@ final class PythonTranslator {
     List<Statement> body =
         blocks.collect(
             () -> {
+              // A while loop has a condition. A for loop has a variable ("left") and a collection
+              // ("right").
               node.field("condition")
                   .ifPresent(it -> blocks.evaluatedOnce(expressions.of(it), it.line()));
               node.field("left")
@@ -213,6 +230,7 @@ final class PythonTranslator {
   private static List<String> errorTypes(Node node) {
     List<String> types =
         switch (node.type()) {
+          // A bare "except:" has its body as the first child.
           case "block" -> List.of();
           case "as_pattern" -> first(node).map(PythonTranslator::errorTypes).orElse(List.of());
           case "tuple", "parenthesized_expression", "argument_list" ->

@@ -26,6 +26,8 @@ final class ScriptBlocks {
   private static final Pattern DECIMAL = Pattern.compile("\\d+(\\.\\d+)?");
 
   private List<Statement> currentBlock = new ArrayList<>();
+
+  /** The number of temporary variables made so far, which keeps their names unique. */
   private int temporaryCount;
 
   /** The statements that are added while the translation runs. */
@@ -43,7 +45,9 @@ final class ScriptBlocks {
   }
 
   void declare(String variable, Expression value, int line) {
-    add(new Assign(new Name(variable), value, Optional.empty(), true, line));
+    add(
+        new Assign(
+            new Name(variable), value, /* type= */ Optional.empty(), /* declares= */ true, line));
   }
 
   /** A name that no variable of the program has. */
@@ -53,6 +57,7 @@ final class ScriptBlocks {
 
   /** A variable with this value, so that using it several times does not repeat its calls. */
   Expression evaluatedOnce(Expression value, int line) {
+    // Reading a variable or an import again repeats no call.
     if (value instanceof Name || value instanceof Expression.Import) {
       return value;
     }
@@ -77,13 +82,15 @@ final class ScriptBlocks {
           ? new Expression.Element(object)
           : new Member(object, literal.text());
     }
-    return new Call(new Member(object, "get"), List.of(new Argument("", key, line)), line);
+    return new Call(
+        new Member(object, "get"), List.of(new Argument(/* name= */ "", key, line)), line);
   }
 
   /** The field that a getter stands for. */
   static Assign property(FunctionTree getter) {
     Expression value = new Call(new Lambda(getter), List.of(), getter.line());
-    return new Assign(new Name(getter.name()), value, getter.result(), true, getter.line());
+    return new Assign(
+        new Name(getter.name()), value, getter.result(), /* declares= */ true, getter.line());
   }
 
   /** A decimal number; other notations, such as {@code 0x1F} or {@code 1e3}, are unknown. */

@@ -20,12 +20,16 @@ final class SourceLimits {
   /** Brackets in strings and comments count, too: only a parser could tell them apart. */
   static void check(Language language, byte[] source) {
     if (source.length > BYTES_MAX) {
-      throw new UnparsableSourceException(1, "it is larger than 500 kB");
+      throw new UnparsableSourceException(/* line= */ 1, "it is larger than 500 kB");
     }
+    // Bit n is set if some line is indented by n columns. Their number bounds the open
+    // indentations.
     BitSet indentations = new BitSet();
+    // This is true before the first visible character of a line; after line 1, only in Python.
     boolean isInIndentation = true;
     int indentation = 0;
     int bracketDepth = 0;
+    // This counts the open angle brackets of C#.
     int angleDepth = 0;
     int line = 1;
     for (byte character : source) {

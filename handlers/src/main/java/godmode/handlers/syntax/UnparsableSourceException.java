@@ -9,7 +9,8 @@ public final class UnparsableSourceException extends RuntimeException {
   private final String reason;
 
   UnparsableSourceException(int line, String reason) {
-    super(reason, null, false, false);
+    super(
+        reason, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     this.line = line;
     this.reason = reason;
   }

@@ -23,39 +23,44 @@ public final class Arguments {
 
   private static final int MAX_BINDINGS = 600;
 
-  /**
-   * Each argument and field, under every suffix of its path: {@code retry.max} is found as {@code
-   * max} and {@code retrymax}.
-   */
+  /** The objects whose fields were added, which guards against cycles. */
   private final Map<String, Binding> nearestByKey = new HashMap<>();
 
   private final Set<Value> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The number of named arguments and fields that were added. */
   private int bindingCount;
+
   private boolean hasUnknownOptions;
 
   private Arguments() {}
 
   public static Arguments of(List<Binding> bindings) {
     Arguments arguments = new Arguments();
-    arguments.addAll(bindings, List.of(), 0);
+    arguments.addAll(bindings, /* path= */ List.of(), /* nesting= */ 0);
     return arguments;
   }
 
   /** The arguments of one call, and what was set on its result. */
   public static Arguments ofCall(LibraryObject call) {
     Arguments arguments = new Arguments();
-    arguments.addObject(call, List.of(), 0);
+    arguments.addObject(call, /* path= */ List.of(), /* nesting= */ 0);
     return arguments;
   }
 
   /** The arguments of a call and of all calls that made the value on which it is called. */
   public static Arguments ofChain(LibraryObject call) {
     Arguments arguments = new Arguments();
-    call.chain().forEach(link -> arguments.addObject(link, List.of(), 0));
+    call.chain()
+        .forEach(link -> arguments.addObject(link, /* path= */ List.of(), /* nesting= */ 0));
     return arguments;
   }
 
-  /** Whether an argument holds further options. */
+  /**
+   * Whether an argument holds further options. The description of a library marks such a parameter
+   * with an asterisk, as in {@code *options}. A spread argument, as in {@code ...options}, holds
+   * them too.
+   */
   static boolean isOptions(Binding argument) {
     return argument.name().startsWith("*") || argument.name().equals(Expression.Argument.SPREAD);
   }
@@ -83,6 +88,12 @@ public final class Arguments {
     return hasUnknownOptions;
   }
 
+  /**
+   * Adds what was set on an object, the arguments that created it, and the arguments that the
+   * description of its library implies.
+   *
+   * @param path the keys under which the object itself is found
+   */
   private void addObject(LibraryObject object, List<String> path, int nesting) {
     if (visited.add(object)) {
       addAll(object.configured(), path, nesting);
@@ -120,6 +131,7 @@ public final class Arguments {
       if (visited.add(fields)) {
         addAll(
             fields.entries().stream()
+                // Each element of a list of options holds options itself.
                 .map(entry -> entry.isPositional() && isOptions(binding) ? entry.named("*") : entry)
                 .toList(),
             path,
@@ -127,6 +139,7 @@ public final class Arguments {
       }
     } else if (value instanceof LibraryObject object) {
       object.chain().stream()
+          // A constant, such as DeliveryMode.Persistent, is a value and holds no options.
           .filter(it -> !it.isConstant())
           .forEach(it -> addObject(it, path, nesting));
       // An object that is only declared was built elsewhere, with options that are not visible.
@@ -135,6 +148,7 @@ public final class Arguments {
     } else if (isOptions(binding)
         && !(value instanceof Value.Text)
         && !(value instanceof Closure)) {
+      // The options are of unknown content. A text or a function in their place holds none.
       hasUnknownOptions = true;
     }
   }

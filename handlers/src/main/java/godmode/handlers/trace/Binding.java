@@ -6,6 +6,8 @@ import godmode.core.fact.SourceLocation;
  * An argument or a field with its value.
  *
  * @param name empty if it is given by position
+ * @param value what the analysis knows about its value
+ * @param at where it is written
  * @param isConditional whether it is set only on some paths, so that its value need not hold
  */
 public record Binding(String name, Value value, SourceLocation at, boolean isConditional) {

@@ -5,12 +5,19 @@ import godmode.handlers.tree.Statement;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 
-/** Follows settings that are nested in sections, and the objects that a library fills from them. */
+/**
+ * Follows settings that are nested in sections, and the objects that a library fills from them.
+ *
+ * <p>A {@code Value.Variable} stands for a setting or section, named by its path such as {@code
+ * Database:Host}. An {@link OwnType} is a class of the application, and an {@link Instance} an
+ * object of one.
+ */
 final class BoundSettings {
 
   /** Ends the descent into settings of a recursive type. */
   private static final int MAX_PATH_LENGTH = 200;
 
+  /** The interpreter that follows the application's code. */
   private final Tracer tracer;
 
   /**
@@ -35,10 +42,12 @@ final class BoundSettings {
   /** Notes a call that fills an object, or the objects of its type argument. */
   void bind(LibraryObject call, CallSite site) {
     Arguments arguments = Arguments.ofCall(call);
+    // Without a section, the object is filled from the root, whose name is empty.
     Value section = arguments.find("section").map(Binding::value).orElse(new Value.Text(""));
     Optional<String> sectionName =
         section instanceof Value.Variable variable
             ? Optional.of(variable.name())
+            // Otherwise the name must be a text that is known from the code alone.
             : Texts.WITHOUT_DEPLOYMENT.exactly(section);
     // An object that is filled from a message holds data, and no settings.
     if (sectionName.isPresent() && !site.getsMessage()) {
@@ -77,9 +86,14 @@ final class BoundSettings {
                   .map(key -> below(section, key))
                   .orElse(Value.UNKNOWN));
       case "Get", "Bind" -> {
+        // Bind(object) fills its argument, and Get<T>() a new object. If T is no class of the
+        // application, the section stands for its value.
         Value filled =
             firstArgument.orElseGet(
-                () -> typeOf(site) instanceof OwnType type ? Types.blank(type, false) : section);
+                () ->
+                    typeOf(site) instanceof OwnType type
+                        ? Types.blank(type, /* isFromMessage= */ false)
+                        : section);
         bind(filled, section.name());
         yield Optional.of(filled);
       }
@@ -90,6 +104,8 @@ final class BoundSettings {
   /** The value of a field: its setting if the object is filled from some, else the initial one. */
   Value field(Instance object, Statement.Assign field, Scope scope, Value initial) {
     String section = sectionsByObject.getOrDefault(object, sectionsByObject.get(object.type));
+    // An object that was parsed from a message holds data, even if its class is also used for
+    // settings.
     if (section == null || object.isFromMessage || section.length() > MAX_PATH_LENGTH) {
       return initial;
     }
@@ -100,14 +116,16 @@ final class BoundSettings {
             .map(it -> tracer.expressions.evaluate(it, Frame.outside(scope, Value.UNKNOWN)))
             .orElse(Value.UNKNOWN);
     if (type instanceof OwnType nestedType) {
-      Instance nested = Types.blank(nestedType, false);
+      Instance nested = Types.blank(nestedType, /* isFromMessage= */ false);
       bind(nested, path);
       return nested;
     }
     return setting(path, initial);
   }
 
+  /** Returns the setting at a path, with the field's initial value as its default. */
   private static Value setting(String path, Value initial) {
+    // A dictionary with named entries is a section, and each entry a setting of its own.
     if (initial instanceof Fields nested
         && !nested.entries().isEmpty()
         && nested.entries().stream().noneMatch(Binding::isPositional)) {
@@ -133,6 +151,7 @@ final class BoundSettings {
         : new Value.Variable(
             path,
             Optional.of(initial)
+                // An unknown, null or empty initial value is no default.
                 .filter(it -> !(it instanceof Value.Unknown) && !Values.isEmpty(it)));
   }
 }

@@ -58,6 +58,7 @@ final class Branches {
 
   void set(Fields fields, Binding entry) {
     fields.set(entry);
+    // An element of a list has no name, so it is no option.
     if (current != null && !entry.isPositional()) {
       current.writes.add(new Write(fields, entry.name(), entry.value(), () -> fields.doubt(entry)));
     }
@@ -100,9 +101,12 @@ final class Branches {
       Set<Object> createdInBranch = Collections.newSetFromMap(new IdentityHashMap<>());
       createdInBranch.addAll(branch.createdObjects);
       for (Write write : branch.writes) {
+        // An object that the branch has created does not exist without this write.
         if (createdInBranch.contains(write.owner())) {
           continue;
         }
+        // A write is conditional unless the branch always runs, or its condition only tests for the
+        // object or the value, or the other branch makes the same write.
         if (!isTaken
             && conditionValues.stream()
                 .noneMatch(value -> value.equals(write.owner()) || isSame(value, write.value()))

@@ -11,7 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The methods of texts, collections and functions that keep or pass on a known value. */
+/**
+ * The methods of texts, collections and functions that keep or pass on a known value.
+ *
+ * <p>Among the values, {@code Fields} is a list or dictionary, {@code Closure} a function, {@code
+ * Text} a literal, {@code Variable} an environment variable or setting, and {@code Joined} a
+ * concatenation.
+ */
 final class BuiltInMethods {
 
   /**
@@ -61,6 +67,7 @@ final class BuiltInMethods {
     if (receiver instanceof Fields fields) {
       return onCollection(fields, site, tracer.branches);
     }
+    // In .NET, a setting can be a section with methods such as GetSection.
     if (receiver instanceof Value.Variable section && tracer.language == Language.CSHARP) {
       Optional<Value> setting = tracer.boundSettings.call(section, site);
       if (setting.isPresent()) {
@@ -90,6 +97,7 @@ final class BuiltInMethods {
             .findFirst();
     if (site.name().equals("get") && !arguments.isEmpty()) {
       Value fallback = arguments.size() > 1 ? arguments.get(1).value() : Value.UNKNOWN;
+      // With an unknown key, the result is any of the values.
       return Optional.of(key.map(it -> fields.get(it).orElse(fallback)).orElseGet(fields::element));
     }
     if (ADDING_METHOD.matcher(site.name()).matches() && !arguments.isEmpty()) {
@@ -101,6 +109,8 @@ final class BuiltInMethods {
     }
     if (MERGING_METHODS.contains(site.name())) {
       for (Binding argument : arguments) {
+        // A known collection gives its entries, and a keyword argument is an entry itself. Anything
+        // else is kept as a spread of unknown entries.
         List<Binding> entries =
             argument.value() instanceof Fields merged && argument.isPositional()
                 ? List.copyOf(merged.entries())
@@ -125,6 +135,8 @@ final class BuiltInMethods {
     int literalStart = 0;
     for (int position = 0; placeholder.find(); position++) {
       String key = Objects.requireNonNullElse(placeholder.group(1), "");
+      // A placeholder refers to the next argument if it is empty, to an index if it is a number,
+      // and otherwise to a keyword argument.
       Stream<Binding> candidates =
           key.matches("\\d{0,3}")
               ? arguments.stream().skip(key.isEmpty() ? position : Integer.parseInt(key))

@@ -9,9 +9,12 @@ import java.util.Optional;
 /**
  * A call whose arguments are evaluated.
  *
+ * @param name the name of the called function or method
  * @param receiverName the last name of the object that it is called on; may be empty
  * @param argumentSteps what evaluating the arguments does, unless that is recorded already
  * @param type the first type argument
+ * @param frame the variables and the function of the calling code
+ * @param resultUse whether the caller uses the result, only waits for it, or discards it
  */
 record CallSite(
     String name,
@@ -33,6 +36,7 @@ record CallSite(
     argumentSteps.clear();
   }
 
+  /** Returns the functions that are passed as arguments. */
   List<Closure> functions() {
     List<Closure> functions = new ArrayList<>(0);
     for (Binding argument : arguments) {

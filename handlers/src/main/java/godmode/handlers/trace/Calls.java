@@ -24,6 +24,11 @@ import java.util.function.IntFunction;
 /**
  * Evaluates a call while the tracer interprets the application: it finds out whether the call runs
  * code of the application, of a library, or unknown code, and follows it.
+ *
+ * <p>Among the values, {@code Closure}, {@code OwnType} and {@code Instance} are a function, a
+ * class and an object of the application. {@code LibraryObject} belongs to a known library, {@code
+ * Fields} is a dictionary or list, and {@code Either} is one of several values. A step is a
+ * recorded action, such as a query or a decision.
  */
 final class Calls {
   private static final Set<String> WRAPPERS =
@@ -58,20 +63,26 @@ final class Calls {
           : onReceiver(
               receiver, site(call, Parts.lastName(member.object()), frame, use, extraArguments));
     }
+    // The translator writes C#'s typeof(Order) as a call with a type argument.
     if (call.callee().equals(new Name("typeof")) && !call.types().isEmpty()) {
       return tracer.reflection.type(call.types().get(0), frame);
     }
     // C# calls its own methods without "this".
     if (tracer.language == Language.CSHARP
         && call.callee() instanceof Name name
+        // A variable of this name would hide the method.
         && frame.scope.declaring(name.name()) == null
         && isMethodOfThis(name.name(), frame)) {
-      return onReceiver(frame.self, site(call, "", frame, use, extraArguments));
+      return onReceiver(frame.self, site(call, /* receiverName= */ "", frame, use, extraArguments));
     }
     Value callee = tracer.expressions.evaluate(call.callee(), frame);
-    return direct(callee, site(call, "", frame, use, extraArguments));
+    return direct(callee, site(call, /* receiverName= */ "", frame, use, extraArguments));
   }
 
+  /**
+   * Whether the current object has a method of this name: {@code GetType}, which every .NET object
+   * has, one of its own class, or one that it inherits from a described class of a library.
+   */
   private boolean isMethodOfThis(String name, Frame frame) {
     return name.equals("GetType")
         || tracer.members.isOwnMember(frame.self, name)
@@ -100,6 +111,7 @@ final class Calls {
 
   /** Calls a value that is a function or a class. */
   Value direct(Value callee, CallSite site) {
+    // A CommonJS module that assigns module.exports stands for that value.
     Value target = tracer.names.wholeExport(callee);
     if (target instanceof LibraryObject object) {
       return tracer.libraryCalls.direct(object, site);
@@ -132,6 +144,7 @@ final class Calls {
     if (receiver instanceof LibraryObject object) {
       // A library's table, such as the arguments of a queue, keeps its entries as options.
       CollectionOperations.entryOf(site).ifPresent(it -> tracer.members.write(object, it));
+      // The application may have replaced a method of the library's object with its own function.
       Optional<Value> assignedFunction =
           object.field(site.name()).filter(Closure.class::isInstance);
       return assignedFunction.isPresent()
@@ -141,6 +154,8 @@ final class Calls {
     if (receiver instanceof Value.Module module) {
       Value wholeExport = tracer.names.wholeExport(module);
       Value exported = tracer.names.exported(module, site.name());
+      // The call goes to a named export, unless the module exports one object as a whole and has no
+      // function of that name.
       return wholeExport instanceof Value.Module || exported instanceof Closure
           ? exportedCall(exported, site)
           : onReceiver(wholeExport, site);
@@ -172,6 +187,8 @@ final class Calls {
   }
 
   private Value exportedCall(Value exported, CallSite site) {
+    // The module is neither part of the application nor a described library, or it lacks this
+    // export.
     if (exported instanceof Value.Module || exported.equals(Value.UNKNOWN)) {
       site.recordArguments(tracer.recorder);
       return tracer.opaqueCalls.callOfModule(site);
@@ -181,9 +198,12 @@ final class Calls {
 
   private Value onObject(Value object, OwnType type, CallSite site) {
     Optional<Closure> method = tracer.types.method(type, site.name(), site.arguments().size());
+    // A method that is already running is not entered again. The call may be meant for the base
+    // class.
     if (method.isPresent() && !tracer.ownCalls.isRunning(method.get())) {
       return direct(method.get().on(object), site);
     }
+    // A field may hold a function.
     if (method.isEmpty() && tracer.members.isOwnMember(object, site.name())) {
       return direct(tracer.members.read(object, site.name()), site);
     }
@@ -201,6 +221,7 @@ final class Calls {
     if (site.name().equals("as_view")) {
       return object;
     }
+    // A recursive call and an inherited constructor are not reported as unknown code.
     return method.isPresent() || site.name().equals(FunctionTree.CONSTRUCTOR)
         ? Value.UNKNOWN
         : tracer.opaqueCalls.call(object, site);
@@ -227,6 +248,8 @@ final class Calls {
   private Value continuePromise(Call call, Member member, Frame frame, ResultUse use) {
     Recorder recorder = tracer.recorder;
     List<Value> results = new ArrayList<>();
+    // The promise's value is needed by then(), or by whoever uses the result. Otherwise it is only
+    // awaited.
     ResultUse earlierUse =
         member.name().equals("then") || use == ResultUse.USED ? ResultUse.USED : ResultUse.AWAITED;
     List<Step> earlierSteps =
@@ -234,6 +257,7 @@ final class Calls {
             () -> results.add(tracer.expressions.evaluate(member.object(), frame, earlierUse)));
     List<Binding> callbacks = tracer.expressions.bindings(call.arguments(), frame);
     SourceLocation at = frame.at(call.line());
+    // This yields the action that runs the callback at a position, with the promise's value.
     IntFunction<Runnable> callbackAt =
         position ->
             () ->
@@ -251,6 +275,7 @@ final class Calls {
     boolean isThen = member.name().equals("then");
     List<Step> steps = new ArrayList<>();
     if (member.name().equals("finally")) {
+      // A guard is a try statement: its body, its catch clauses and its cleanup.
       steps.add(new Guard(earlierSteps, List.of(), recorder.record(callbackAt.apply(0))));
     } else if (isThen && callbacks.size() < 2) {
       steps.addAll(earlierSteps);
@@ -260,6 +285,8 @@ final class Calls {
       // then(onSuccess, onError) takes the error handler second, and catch(onError) first.
       int errorPosition = isThen ? 1 : 0;
       List<Step> handling = recorder.recordClause(callbackAt.apply(errorPosition));
+      // A handler such as next or reject passes the error to the caller. One that returns a value
+      // such as false signals the failure to later code.
       if (call.arguments().stream()
           .skip(errorPosition)
           .anyMatch(it -> Libraries.words().matches("refusals", Parts.lastName(it.value())))) {

@@ -6,7 +6,11 @@ import godmode.handlers.tree.FunctionTree;
 /** A function of the application, with the variables and the object that it sees. */
 public final class Closure implements Value {
   final FunctionTree function;
+
+  /** The variables around its declaration. */
   final Scope scope;
+
+  /** What {@code this} or {@code self} is in its body; unknown if it is no method. */
   final Value self;
 
   /** The name of its class; empty if it has none. */
@@ -32,6 +36,8 @@ public final class Closure implements Value {
   String name() {
     return typeName.isEmpty() || function.name().isEmpty()
         ? function.name()
+        // The translator marks the name of a method whose body a library generates. That mark is
+        // not shown.
         : typeName + "." + function.name().replace(FunctionTree.GENERATED, "");
   }
 

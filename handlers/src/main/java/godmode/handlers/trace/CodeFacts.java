@@ -47,6 +47,7 @@ final class CodeFacts {
   }
 
   private void visit(Statement statement) {
+    // The declaration of a local variable sets nothing outside the function.
     if (statement instanceof Assign assign
         && (assign.target() instanceof Member || !assign.declares())) {
       assignedNames.add(Parts.lastName(assign.target()));

@@ -13,6 +13,7 @@ final class CollectionOperations {
 
   static Value call(Value collection, CallSite site) {
     List<Binding> arguments = site.arguments();
+    // An unknown collection is kept as a single spread entry that stands for its contents.
     Fields fields =
         collection instanceof Fields knownFields
             ? knownFields
@@ -25,6 +26,7 @@ final class CollectionOperations {
     if (arguments.isEmpty()) {
       return Values.anyOf(fields.entries().stream().map(CollectionOperations::key).toList());
     }
+    // The key is empty for an appended element, and if the code alone does not determine it.
     String key =
         arguments.size() > 1
             ? Texts.WITHOUT_DEPLOYMENT.exactly(arguments.get(0).value()).orElse("")
@@ -42,6 +44,7 @@ final class CollectionOperations {
   }
 
   private static Value key(Binding entry) {
+    // An element of a list has no key, and the keys of a spread collection are unknown.
     return entry.isPositional() || entry.name().equals(Argument.SPREAD)
         ? Value.UNKNOWN
         : new Value.Text(entry.name());

@@ -19,11 +19,22 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Applies decorators and attributes, and registers the methods that a library's class calls. */
+/**
+ * Applies decorators and attributes, and registers the methods that a library's class calls.
+ *
+ * <p>A rule is the description of a library's function, and {@code does()} is its action. A {@code
+ * Closure} is a function of the application, and an {@code OwnType} one of its classes.
+ */
 final class Decorators {
   private final Tracer tracer;
   private final Deque<DeclaredClass> pendingClasses = new ArrayDeque<>();
 
+  /**
+   * A class that is waiting for its decorators to be applied.
+   *
+   * @param tree one of its declarations
+   * @param scope the variables that the declaration sees
+   */
   private record DeclaredClass(OwnType type, TypeTree tree, Scope scope) {}
 
   Decorators(Tracer tracer) {
@@ -31,6 +42,7 @@ final class Decorators {
   }
 
   void noteClass(OwnType type, TypeTree tree, Scope scope) {
+    // A class without methods and decorators can register nothing.
     if (!(tree.methods().isEmpty() && tree.decorators().isEmpty())
         // Go has neither decorators nor overriding.
         && tracer.language != Language.GO) {
@@ -70,8 +82,15 @@ final class Decorators {
     }
   }
 
+  /**
+   * Registers as handlers the methods of a class that its base class in a library calls.
+   *
+   * @param classArguments the name of the class and the arguments of its decorators
+   * @param classAt where the class is declared, which is cited for an inherited method
+   */
   private void registerOverrides(
       OwnType type, LibraryObject base, List<Binding> classArguments, SourceLocation classAt) {
+    // The base has a type parameter as its argument, as in IConsumer<TEvent>, and not a real type.
     boolean isGeneric =
         Arguments.ofCall(base)
             .find(Types.TYPE_OF_BASE)
@@ -84,6 +103,8 @@ final class Decorators {
         isGeneric ? tracer.reflection.argumentOfBase(type) : Optional.empty();
     // A generic base class handles messages only through the subclasses that name their type.
     FileTree file = type.parts.get(0).scope().file;
+    // It is skipped if no type is known for it, and either a subclass stands for it, or it is in a
+    // shared project and this application does not use it.
     if (isGeneric
         && messageType.isEmpty()
         && (!tracer.types.subtypes(type).isEmpty()
@@ -93,6 +114,7 @@ final class Decorators {
                 file, Pattern.compile("[<(]" + Pattern.quote(type.name) + "<")))) {
       return;
     }
+    // With a generic base, the handling method may be declared in any class of the hierarchy.
     List<OwnType> declaring = isGeneric ? tracer.types.hierarchy(type) : List.of(type);
     Set<String> overriddenNames = new HashSet<>();
     for (OwnType owner : declaring) {
@@ -100,8 +122,12 @@ final class Decorators {
         String name = method.function.name();
         Optional<CallRule> rule =
             LibraryCalls.overridden(base, name)
+                // The library must call the method for a route, message or schedule, and no
+                // subclass may have overridden it.
                 .filter(it -> it.does().registers() && !overriddenNames.contains(name))
                 .filter(it -> isGeneric || isOverloadFor(base, method));
+        // A class in a shared project counts only if this application has the code that registers
+        // it.
         if (rule.flatMap(CallRule::registeredBy)
             .filter(code -> tracer.sources.isSharedWithout(file, code))
             .isPresent()) {
@@ -138,13 +164,19 @@ final class Decorators {
     }
   }
 
-  /** A class can implement one generic interface for several types, with an overload for each. */
+  /**
+   * Whether a method's first parameter has the type for which the base is implemented, or either
+   * type is unknown. A class can implement one generic interface for several types, with an
+   * overload for each.
+   */
   private boolean isOverloadFor(LibraryObject base, Closure method) {
     return method.function.parameters().stream()
         .limit(1)
         .flatMap(it -> it.type().stream())
         .flatMap(
             parameterType ->
+                // In ConsumeContext<Order>, the message type is the type argument. A plain type
+                // tells overloads apart only in C#.
                 parameterType instanceof Expression.Call generic
                     ? generic.types().stream().limit(1)
                     : Stream.of(parameterType).filter(plain -> tracer.language == Language.CSHARP))
@@ -161,7 +193,7 @@ final class Decorators {
   List<Binding> argumentsOf(List<Expression> decorators, Scope scope) {
     List<Binding> arguments = new ArrayList<>();
     tracer.quietly(
-        scope.at(1),
+        scope.at(/* line= */ 1),
         () -> {
           for (Expression decorator : decorators) {
             if (tracer.expressions.evaluate(decorator, Frame.outside(scope, Value.UNKNOWN))
@@ -205,6 +237,8 @@ final class Decorators {
               ? decoratorCall
               : new Expression.Call(decorator, List.of(), function.function.line());
       Value callee = tracer.expressions.evaluate(call.callee(), frame);
+      // A decorator of the application is followed if it is called, as in @route("/a"), or if it is
+      // a bare one of Python.
       if (callee instanceof Closure
           && (decorator instanceof Expression.Call || tracer.language == Language.PYTHON)) {
         // The application's own decorator may register the function with a library.
@@ -218,6 +252,8 @@ final class Decorators {
                   decoratorFunction,
                   List.of(new Binding("", function, function.at())),
                   ResultUse.USED);
+          // If a library turns the function into a task, as Celery does, its name stands for that
+          // task.
           boundValue =
               Values.choices(result).stream()
                   .filter(Decorators::isTask)
@@ -225,6 +261,7 @@ final class Decorators {
                   .orElse(boundValue);
         }
       } else if (callee instanceof LibraryObject libraryDecorator
+          // A library's decorator counts only if there is a rule for its name.
           && LibraryCalls.describes(
               libraryDecorator.parent().orElse(libraryDecorator), libraryDecorator.type())
           && tracer.calls.evaluate(call, frame, ResultUse.USED, arguments)
@@ -239,7 +276,10 @@ final class Decorators {
     return boundValue;
   }
 
-  /** Whether a library has made it of a function, so that the function can be sent to a worker. */
+  /**
+   * Whether a library has turned a function into a task that can be sent to a worker: the rule
+   * subscribes the function to messages, and returns an object for sending them.
+   */
   private static boolean isTask(Value value) {
     return value instanceof LibraryObject object
         && object.rule().does() == Action.SUBSCRIBE

@@ -7,9 +7,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Follows a mediator, such as MediatR, which gives an object to the methods that take its type. */
+/**
+ * Follows a mediator, such as MediatR, which gives an object to the methods that take its type.
+ *
+ * @param tracer the interpreter that follows the application's code
+ */
 record Dispatch(Tracer tracer) {
   Value call(CallRule rule, CallSite site) {
+    // For a mediator, the rule's pattern is the plain name of the handling method, such as Handle.
     String methodName = rule.methods().map(Pattern::pattern).orElse("");
     List<Closure> handlers =
         site.arguments().stream()
@@ -19,6 +24,7 @@ record Dispatch(Tracer tracer) {
             .distinct()
             .flatMap(type -> handlers(methodName, type))
             .toList();
+    // Without a known handler, the call is recorded as unknown code.
     if (handlers.isEmpty()) {
       tracer.recorder.add(
           new Step.Opaque(Step.Doubt.MAY_USE_ANYTHING, site.frame().function, site.at()));
@@ -32,6 +38,8 @@ record Dispatch(Tracer tracer) {
     if (value instanceof Instance instance) {
       return Stream.of(instance.typeName());
     }
+    // A generic method keeps its type argument in a variable of this name. There is none outside
+    // such a method.
     Scope genericScope = site.frame().scope.declaring(FunctionTree.TYPE_ARGUMENT);
     return genericScope == null || !Values.isFromMessage(value)
         ? Stream.empty()

@@ -26,6 +26,10 @@ import java.util.List;
 /**
  * Evaluates expressions to abstract values while the tracer interprets the application, and records
  * the effects of the calls in them.
+ *
+ * <p>Among the values, {@code Closure} and {@code Instance} are a function and an object of the
+ * application. {@code LibraryObject} belongs to a known library, {@code Fields} is a dictionary or
+ * list, {@code Variable} an environment variable, and {@code Either} one of several values.
  */
 final class Expressions {
   private final Tracer tracer;
@@ -62,6 +66,7 @@ final class Expressions {
       return tracer.calls.evaluate(call, frame, use);
     }
     if (expression instanceof Await await) {
+      // With await, even a result that is discarded is waited for.
       Value result =
           evaluate(await.operand(), frame, use == ResultUse.USED ? use : ResultUse.AWAITED);
       if (await.operand() instanceof Call call) {
@@ -73,7 +78,7 @@ final class Expressions {
       return tracer.names.module(module.module(), frame.scope);
     }
     if (expression instanceof Lambda lambda) {
-      return new Closure(lambda.function(), frame.scope, frame.self, "");
+      return new Closure(lambda.function(), frame.scope, frame.self, /* typeName= */ "");
     }
     if (expression instanceof Struct struct) {
       return struct(struct, frame);
@@ -113,10 +118,12 @@ final class Expressions {
 
   /** Records the same steps as {@code if (value == null) throw error}. */
   private void mayThrow(Expression error, Frame frame) {
+    // The exit names the type of the error. Unless a call creates the error, its type and line are
+    // unknown.
     Step exit =
         error instanceof Call call
             ? new Step.Exit(Step.Jump.THROW, Parts.lastName(call), frame.at(call.line()))
-            : new Step.Exit(Step.Jump.THROW, "", frame.at(1));
+            : new Step.Exit(Step.Jump.THROW, "", frame.at(/* line= */ 1));
     tracer.recorder.add(new Step.Choice(Step.Condition.OTHER, List.of(exit), List.of()));
   }
 
@@ -142,6 +149,7 @@ final class Expressions {
 
   private Value struct(Struct struct, Frame frame) {
     List<Binding> fields = bindings(struct.fields(), frame);
+    // The base is the object that the literal initializes, as in new Order { Id = 1 }.
     Value base = struct.base().map(it -> evaluate(it, frame)).orElse(Value.UNKNOWN);
     if (base instanceof Instance instance && fields.stream().noneMatch(Binding::isPositional)) {
       fields.forEach(it -> instance.fields.put(it.name(), it.value()));
@@ -155,6 +163,7 @@ final class Expressions {
       for (int i = 0; i < Math.min(declaredFields.size(), fields.size()); i++) {
         instance.fields.put(Parts.lastName(declaredFields.get(i).target()), fields.get(i).value());
       }
+      // A type without fields is a named slice or map, so the values are its elements.
       return declaredFields.isEmpty() ? new Fields(fields) : instance;
     }
     // A function in a command's struct, such as Cobra's Run, is started by the library.
@@ -175,9 +184,12 @@ final class Expressions {
     if (source instanceof LibraryObject object) {
       return tracer.libraryCalls.element(object, frame);
     }
+    // Of several possible collections, the first stands for all.
     if (source instanceof Value.Either either) {
       return element(either.choices().get(0), frame);
     }
+    // An environment variable stands for each item of the list that it holds, and a function for
+    // each of a list of functions.
     return source instanceof Fields fields
         ? fields.element()
         : source instanceof Value.Variable || source instanceof Closure

@@ -33,6 +33,7 @@ public final class Fields implements Value {
 
   void set(Binding entry) {
     if (!entry.isPositional()) {
+      // A named entry replaces the earlier one of that name.
       entries.removeIf(it -> it.name().equals(entry.name()) && !isOtherPart(it, entry));
     }
     if (entries.size() < MAX_ENTRIES) {
@@ -40,7 +41,11 @@ public final class Fields implements Value {
     }
   }
 
-  /** A list can spread several values of libraries, such as the routes of two routers. */
+  /**
+   * Whether an earlier spread entry must stay beside a new one, although all spread entries have
+   * the same name. A list can spread several values of libraries at different places, such as the
+   * routes of two routers.
+   */
   private static boolean isOtherPart(Binding earlier, Binding entry) {
     return earlier.name().equals(Expression.Argument.SPREAD)
         && earlier.value() instanceof LibraryObject
@@ -56,6 +61,7 @@ public final class Fields implements Value {
   Value element() {
     return Values.anyOf(
         entries.stream()
+            // This entry holds the computed key of a dictionary, not a value.
             .filter(it -> !it.name().equals(Expression.Argument.KEY))
             .map(Binding::value)
             .toList());

@@ -10,7 +10,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Registers the exports of a file whose path makes it a route, as in Next.js. */
+/**
+ * Registers the exports of a file whose path makes it a route, as in Next.js.
+ *
+ * @param tracer the interpreter that follows the application's code
+ */
 record FileRoutes(Tracer tracer) {
 
   /** Finds a folder that only organizes the files: {@code (shop)} or {@code @modal}. */
@@ -24,10 +28,14 @@ record FileRoutes(Tracer tracer) {
 
   void register(List<FileTree> files) {
     for (Library library : tracer.names.usableLibraries()) {
+      // The application serves pages if it imports one of the modules that the library uses for
+      // them.
       boolean needsPagesRoute =
           !Collections.disjoint(tracer.sources.importedModules(), library.pageImports());
       for (FileRule rule : library.files()) {
         for (FileTree file : files) {
+          // This is the part of the file's path that becomes the route; null if the rule does not
+          // match the file.
           String folders = CallRule.groups(rule.file(), file.path()).get("path");
           if (folders == null) {
             continue;
@@ -47,10 +55,16 @@ record FileRoutes(Tracer tracer) {
     }
   }
 
+  /**
+   * Registers one route.
+   *
+   * @param export the name of the exported handler; empty for the route that stands for all pages
+   * @param file the top-level variables of the file
+   */
   private void register(Library library, CallRule rule, String path, String export, Scope file) {
     tracer.program(
-        "",
-        file.at(1),
+        /* name= */ "",
+        file.at(/* line= */ 1),
         () -> {
           Value handler =
               export.isEmpty()
