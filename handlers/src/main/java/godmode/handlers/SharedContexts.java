@@ -14,7 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Divides the code of one build context among the containers that are built from it. */
+/**
+ * Divides the code of one build context among the containers that are built from it. An {@link
+ * Owner} is a container or a module to which source files are attributed. A container picks a file
+ * if it gets it by a path of its own, and not only with the whole context.
+ */
 final class SharedContexts {
   /** How well a container is known to run a file, the best first. */
   private enum Support {
@@ -22,7 +26,11 @@ final class SharedContexts {
 
     /** The container copies nothing that is known, so it may get the file in another way. */
     COPIES_NOTHING,
-    /** An image can install a second runtime, which explains code that nothing else runs. */
+
+    /**
+     * The container has the file, but its base image is a store, a broker or the runtime of another
+     * language. An image can install a second runtime, which explains code that nothing else runs.
+     */
     OTHER_BASE,
     NONE
   }
@@ -31,6 +39,8 @@ final class SharedContexts {
   private final TechnologyLookup catalog;
   private final Language language;
   private final Map<Owner, BuiltContainer> containers = new HashMap<>();
+
+  /** The containers that are built on a store, a broker or the runtime of another language. */
   private final Set<Owner> withOtherBase = new HashSet<>();
 
   SharedContexts(ParsedRepository repository, TechnologyLookup catalog, Language language) {
@@ -77,6 +87,7 @@ final class SharedContexts {
           owners.stream().filter(containers::containsKey).map(containers::get).toList();
       // Go shares by imports, which are followed later.
       if (language != Language.GO) {
+        // A container owns the files that it picks from the folder that is named after its service.
         built.stream()
             .filter(it -> it.owns(file))
             .forEach(
@@ -84,11 +95,15 @@ final class SharedContexts {
       }
       Support best =
           owners.stream().map(it -> support(it, file)).min(Comparator.naturalOrder()).orElseThrow();
+      // If every owner is known to lack the file, none keeps it.
       owners.removeIf(it -> best == Support.NONE || support(it, file) != best);
     }
   }
 
-  /** Whether an owner has a file of another container only because it takes the whole context. */
+  /**
+   * Whether an owner has a file of another container only because it takes the whole context. An
+   * owner whose command names the other container, as a module or in a path, does run that code.
+   */
   private boolean isStranger(Owner owner, BuiltContainer owningContainer, SourceFile file) {
     BuiltContainer container = containers.get(owner);
     return container != null && !container.picks(file) && !container.starts(owningContainer);
@@ -96,6 +111,7 @@ final class SharedContexts {
 
   private Support support(Owner owner, SourceFile file) {
     BuiltContainer container = containers.get(owner);
+    // An owner without a known Dockerfile, such as a module, is assumed to have all its files.
     if (container == null) {
       return Support.HAS_FILE;
     }
@@ -113,6 +129,7 @@ final class SharedContexts {
     List<String> mainFolders = GoPrograms.mainFolders(allFiles);
     List<SourceFile> mainFiles =
         allFiles.stream().filter(it -> mainFolders.contains(it.folder())).toList();
+    // The values are the folders of the main packages that each container is known to run.
     Map<Owner, List<String>> programsByOwner = new HashMap<>();
     containers.forEach(
         (owner, container) -> {
@@ -121,7 +138,8 @@ final class SharedContexts {
           }
         });
     Set<String> pickedPrograms = new HashSet<>();
-    // A container for migrations starts the same program as the service does.
+    // A tool, such as a container for migrations, starts the same program as the service does, so
+    // it does not take that program from others.
     programsByOwner.forEach(
         (owner, programs) ->
             pickedPrograms.addAll(
@@ -129,6 +147,7 @@ final class SharedContexts {
     filesByOwner.replaceAll(
         (owner, files) -> {
           List<String> programs = programsByOwner.getOrDefault(owner, List.of());
+          // If its program is unknown, an owner loses only the programs that other containers run.
           if (programs.isEmpty()) {
             List<String> ownPrograms = GoPrograms.mainFolders(files);
             // An owner that is a module, and no container, keeps all its programs.

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the files of an application that the command of a container starts, and what these import.
- * A {@link Runner} is a container that runs the application; a command is a list of words.
+ * A {@link Runner} is a container that runs the application; a command is a list of words. Its
+ * peers are the containers that run the same application.
  */
 final class StartedCode {
 
@@ -85,6 +86,7 @@ final class StartedCode {
                     startedFilesByCommands.computeIfAbsent(
                         commandsOf.apply(it), this::startedFilesOf))
             .toList();
+    // An empty set means that the commands name no file, so the container may start any.
     if (startedFiles.stream().allMatch(Set::isEmpty)) {
       return peers;
     }
@@ -108,6 +110,7 @@ final class StartedCode {
       return ofSubcommand(words);
     }
     String text = String.join(" ", words);
+    // The second test checks for the file as a word, as in "node dist/worker.js".
     List<SourceFile> namedFiles =
         application.files().stream()
             .filter(it -> text.contains(stem(it)) && Roles.names(words, it.path()))

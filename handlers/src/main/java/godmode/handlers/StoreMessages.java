@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells the messages of a store such as Redis from its other uses: a message has a consumer. */
+/**
+ * Distinguishes the messages of a store such as Redis from its other uses: a message has a
+ * consumer. A push to a list has the option {@code NEEDS_CONSUMER}, because it may just store data.
+ */
 final class StoreMessages {
 
   /**
@@ -61,7 +64,10 @@ final class StoreMessages {
         described.conditional());
   }
 
-  /** Whether it only publishes, and has no known caller, channel or consumer. */
+  /**
+   * Whether a function only publishes, and has no known caller, channel or consumer. The trigger
+   * {@code PROGRAM} marks code whose caller was not found.
+   */
   private boolean isUnusedWrapper(Handler handler) {
     return handler.trigger().kind() == Handler.TriggerKind.PROGRAM
         && !handler.effects().isEmpty()

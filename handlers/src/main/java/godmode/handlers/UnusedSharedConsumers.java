@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 final class UnusedSharedConsumers {
 
-  /** The places of the consumers that code in another file starts. */
+  /** The locations of the consumers that code in another file starts, in any application. */
   private final Set<SourceLocation> startedElsewhere;
 
   /** Takes the handlers of all applications. */
@@ -33,6 +33,8 @@ final class UnusedSharedConsumers {
 
   private boolean isUnused(DescribedHandler described) {
     Handler.Trigger trigger = described.handler().trigger();
+    // A consumer that names its own channel needs no arguments from a caller, so it is no mere
+    // wrapper.
     return startedElsewhere.contains(trigger.at())
         && startsInOwnFile(described)
         && trigger.options().get(HandlerOption.CHANNEL).isEmpty();

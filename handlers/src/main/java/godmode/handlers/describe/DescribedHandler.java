@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A handler with what else its trace says.
+ * A handler with the further facts that were found by tracing its code.
  *
- * @param targets for each effect, the component that it uses, as a need names it
+ * @param targets for each effect, in the same order, the component that it uses, or else the
+ *     product, as in {@code technology:redis}; empty for work in code that was not followed
  * @param unfollowed its calls of code that was not found
  * @param isMiddleware whether it runs around the requests of other handlers
  * @param entryFile the file whose code registers or starts it
- * @param conditional the places of the effects without which it can succeed
+ * @param conditional the locations of the effects without which it can succeed
  */
 public record DescribedHandler(
     Handler handler,

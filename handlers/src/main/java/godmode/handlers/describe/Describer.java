@@ -60,15 +60,23 @@ public final class Describer {
           Action.ACKNOWLEDGE,
           EffectKind.ACKNOWLEDGE);
 
+  /** Caches the results that do not depend on a deployment, and the earlier descriptions. */
   private final Walks walks;
+
   private final Trace trace;
 
   /** The id of the component that runs the application. */
   private final String owner;
 
+  /** Reads the library settings of a call, such as its timeout or channel. */
   private final Options options;
+
+  /** Finds the store, broker or service that a call talks to. */
   private final Targets targets;
+
+  /** Evaluates values in the code to text, with the environment variables of the deployment. */
   private final Texts texts;
+
   private final Function<String, Optional<String>> componentOfHost;
   private final RouteNames routes;
 
@@ -136,7 +144,8 @@ public final class Describer {
     List<DescribedHandler> handlers = new ArrayList<>();
     for (Run run : trace.runs()) {
       boolean isRoute = run.registration().filter(it -> it.action() == Action.ROUTE).isPresent();
-      List<ReceiveLoops.Loop> loops = walks.loops(run, !isRoute);
+      // Code that is not a route may run repeatedly, so a single receive in it counts as a loop.
+      List<ReceiveLoops.Loop> loops = walks.loops(run, /* mayRepeat= */ !isRoute);
       loops.forEach(
           loop ->
               handlers.add(consumer(loop.receive(), loop.receive().function(), loop.body(), run)));
@@ -145,12 +154,14 @@ public final class Describer {
         handlers.addAll(registeredHandlers(run.registration().get(), run));
       }
     }
+    // Middleware whose registration was not seen is listed if it has an effect outside the process.
     trace.runs().stream()
         .filter(it -> it.registration().isEmpty() && isMiddleware(it))
         .map(
             middleware ->
                 describe(
-                    trigger(TriggerKind.PROGRAM, middleware.name(), "", middleware.at()),
+                    trigger(
+                        TriggerKind.PROGRAM, middleware.name(), /* library= */ "", middleware.at()),
                     middleware.name(),
                     middleware.steps(),
                     middleware))
@@ -164,7 +175,7 @@ public final class Describer {
       if (steps.isPresent()) {
         DescribedHandler program =
             describe(
-                trigger(TriggerKind.PROGRAM, run.name(), "", run.at()),
+                trigger(TriggerKind.PROGRAM, run.name(), /* library= */ "", run.at()),
                 run.name(),
                 steps.get(),
                 run);
@@ -195,7 +206,10 @@ public final class Describer {
         .toList();
   }
 
-  /** A consumer that was also followed without its arguments is listed only with its channel. */
+  /**
+   * Drops the consumers without a channel whose location also has one with a channel. Such a
+   * consumer is the same code, followed once more without its arguments.
+   */
   private static List<DescribedHandler> withoutVagueRepeats(List<DescribedHandler> handlers) {
     Predicate<DescribedHandler> hasChannel =
         it -> it.handler().trigger().options().get(HandlerOption.CHANNEL).isPresent();
@@ -212,6 +226,7 @@ public final class Describer {
 
   private List<DescribedHandler> registeredHandlers(Use registration, Run run) {
     String library = registration.call().library().name();
+    // An anonymous handler has no name, so the function that registers it lends its own.
     String name = run.name().isEmpty() ? registration.function() : run.name();
     return switch (registration.action()) {
       case ROUTE ->
@@ -261,15 +276,17 @@ public final class Describer {
 
   private static Trigger trigger(
       TriggerKind kind, String function, String library, SourceLocation at) {
-    return new Trigger(kind, function, "", library, HandlerOptions.NONE, at);
+    return new Trigger(kind, function, /* broker= */ "", library, HandlerOptions.NONE, at);
   }
 
   private DescribedHandler consumer(Use receive, String name, List<Step> steps, Run run) {
     HandlerOptions consumerOptions = options.of(receive);
-    // Where the acknowledgment comes late, a repeat is possible anyway.
+    // A message that is acknowledged on delivery repeats only if the code requeues it. With a later
+    // acknowledgment, it can repeat anyway.
     if (consumerOptions.is(HandlerOption.ACKNOWLEDGES, HandlerOption.Acknowledgement.ON_DELIVERY)) {
       consumerOptions = consumerOptions.completedBy(retryOption(steps));
     }
+    // The code may test whether it has already seen the message before it does the work.
     boolean skipsRepeats = RepeatChecks.guardWork(steps);
     HandlerOptions triggerOptions =
         skipsRepeats
@@ -307,12 +324,14 @@ public final class Describer {
   private static HandlerOptions with(
       HandlerOptions options, HandlerOption option, String value, SourceLocation at) {
     return options.completedBy(
-        new HandlerOptions(List.of(new Setting(option, value, false, "", at))));
+        new HandlerOptions(
+            List.of(new Setting(option, value, /* isDefault= */ false, /* change= */ "", at))));
   }
 
   private DescribedHandler describe(Trigger trigger, String name, List<Step> steps, Run run) {
     Walks.Body body = walks.body(steps);
     Failures failures = body.failures();
+    // These are the steps with an effect, in the order of a run in which nothing fails.
     List<Placed> order = body.order();
     List<Effect> effects = new ArrayList<>();
     List<String> targetNames = new ArrayList<>();
@@ -324,11 +343,11 @@ public final class Describer {
         effects.add(
             new Effect(
                 EffectKind.WORK,
-                "",
-                "",
+                /* target= */ "",
+                /* route= */ "",
                 placed.isAwaited(),
                 failures.onError(work),
-                "",
+                /* library= */ "",
                 HandlerOptions.NONE,
                 work.function(),
                 work.at()));
@@ -375,6 +394,7 @@ public final class Describer {
         if (use.call().isInCommitHook()) {
           effectOptions = with(effectOptions, HandlerOption.COMMIT_HOOK, "true", use.at());
         }
+        // A message that goes to a service without a broker is a request.
         effects.add(
             effect(
                 target.isService() && use.action() == Action.SEND
@@ -411,12 +431,19 @@ public final class Describer {
     return Set.copyOf(isConditionalByPlace.keySet());
   }
 
+  /**
+   * Whether the code is mounted on a router instead of on one route or, if its registration was not
+   * seen, is named like middleware.
+   */
   private static boolean isMiddleware(Run run) {
     return run.registration()
         .map(it -> it.action() == Action.MOUNT)
         .orElseGet(() -> Libraries.words().matches("middleware", run.name()));
   }
 
+  /**
+   * Whether the library's next transaction step is a commit, and not the start of a transaction.
+   */
   private static boolean isCommittedLater(Library library, List<Placed> laterSteps) {
     return laterSteps.stream()
         .map(Placed::step)
@@ -436,6 +463,7 @@ public final class Describer {
       HandlerOptions options,
       Failures failures) {
     Use use = (Use) placed.step();
+    // A call names the called component; other effects name the product or the type of component.
     String name = kind == EffectKind.CALL ? target.name() : target.kind();
     return new Effect(
         kind,

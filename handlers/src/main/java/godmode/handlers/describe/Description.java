@@ -9,10 +9,11 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The handlers of an application in one deployment, with all that was asked about that deployment.
- * They also hold for any other that gives the same answers.
+ * The handlers of an application in one deployment, with the variables and hosts that were looked
+ * up to describe them. They also hold for any other deployment that gives the same results.
  *
- * @param variables the folded names of the variables that were read
+ * @param texts evaluates values with the environment variables of that deployment
+ * @param variables the normalized names of the variables that were read
  * @param hosts the component for each host name that was resolved
  */
 record Description(

@@ -16,7 +16,11 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Puts the steps of a handler that have an effect in the order of a run in which nothing fails. */
+/**
+ * Puts the steps of a handler that have an effect in the order of a run in which nothing fails. A
+ * {@link Use} is a call of a known library, and an {@link Opaque} step is a call of code that was
+ * not followed.
+ */
 final class EffectOrder {
   /** Further effects of one kind and library say nothing new about what a handler needs. */
   private static final int MAX_SIMILAR_EFFECTS = 8;
@@ -28,7 +32,12 @@ final class EffectOrder {
 
   private final List<Placed> placedSteps = new ArrayList<>();
 
-  /** One branch of a decision. */
+  /**
+   * One branch of a decision, such as an if statement.
+   *
+   * @param decision the serial number of the decision within the handler
+   * @param isThen false for the else branch
+   */
   private record Branch(int decision, boolean isThen) {}
 
   /**
@@ -56,6 +65,7 @@ final class EffectOrder {
       return canRunWith(later) && (!endsBranch || later.branches.containsAll(branches));
     }
 
+    /** Whether the step changes something outside the process, or is unfollowed code that may. */
     boolean isWork() {
       return step instanceof Opaque || (step instanceof Use use && use.action().changes());
     }
@@ -67,7 +77,8 @@ final class EffectOrder {
 
   static List<Placed> of(List<Step> steps) {
     EffectOrder order = new EffectOrder();
-    order.add(steps, true, List.of(), false, false);
+    order.add(
+        steps, /* isAwaited= */ true, List.of(), /* endsBranch= */ false, /* isInBranch= */ false);
     return withOneAcknowledgment(withoutIdleReads(order.placedSteps));
   }
 
@@ -85,7 +96,9 @@ final class EffectOrder {
           List<Step> block = isThen ? choice.then() : choice.otherwise();
           List<Branch> innerBranches =
               Stream.concat(branches.stream(), Stream.of(new Branch(decision, isThen))).toList();
-          // If the other branch fails, every successful run takes this one.
+          // If the other branch fails, every successful run takes this one. Tests for an error or
+          // for a repeated message, the conditions besides OTHER, do not make the normal work
+          // optional.
           boolean isOptional =
               choice.condition() == Step.Condition.OTHER
                   && !fails(isThen ? choice.otherwise() : choice.then());
@@ -98,6 +111,7 @@ final class EffectOrder {
         }
         isConditional |= skipsRest(choice);
       } else if (step instanceof Use || step instanceof Opaque) {
+        // Acknowledgments are exempt from the limit, because the one that counts is chosen later.
         if (step.does(Action.ACKNOWLEDGE) || isAmongFirstOfItsKind(step)) {
           placedSteps.add(new Placed(step, isAwaited, branches, endsBranch, isConditional));
         }
@@ -116,6 +130,7 @@ final class EffectOrder {
     }
   }
 
+  /** Whether a block answers the caller with an error or throws. */
   private static boolean fails(List<Step> block) {
     return block.stream()
         .anyMatch(
@@ -124,7 +139,10 @@ final class EffectOrder {
                     || (step instanceof Exit exit && exit.jump() == Step.Jump.THROW));
   }
 
-  /** As in {@code if (!enabled) return}. */
+  /**
+   * Whether a decision may end the function quietly, as in {@code if (!enabled) return}. Tests for
+   * an error or for a repeated message do not count.
+   */
   private static boolean skipsRest(Choice choice) {
     return choice.condition() == Step.Condition.OTHER
         && choice.then().size() == 1
@@ -133,6 +151,7 @@ final class EffectOrder {
   }
 
   private boolean isAmongFirstOfItsKind(Step step) {
+    // Unfollowed calls are grouped by what they may do, such as only reading the message.
     Object kind =
         step instanceof Use use
             ? List.of(use.action(), use.call().library())
@@ -162,6 +181,7 @@ final class EffectOrder {
 
   /** Keeps the first acknowledgment that work can follow; if there is none, the last. */
   private static List<Placed> withOneAcknowledgment(List<Placed> steps) {
+    // If calls of libraries change something, these are the work, and unfollowed code is not.
     boolean hasChanges = steps.stream().anyMatch(it -> it.step() instanceof Use && it.isWork());
     List<Placed> kept = new ArrayList<>();
     Placed lastAcknowledgment = null;

@@ -31,7 +31,10 @@ import java.util.function.UnaryOperator;
 /**
  * Follows a handler from one step that fails, along every branch, to its end. Each possible
  * continuation is a {@link State}. A guard is a try statement, and a clause is one of its catch
- * clauses.
+ * clauses. A {@link Use} is a call of a known library, an {@link Invocation} a followed call of the
+ * application's own code, a {@link Repeat} a loop, and a {@link Refusal} an error response to the
+ * caller. {@link Background} holds steps that nobody waits for, and a {@link Step.Signal} sets a
+ * flag for later code to test.
  */
 final class FailureWalk {
 
@@ -39,6 +42,8 @@ final class FailureWalk {
   private static final int MAX_STATES = 24;
 
   private final Step failing;
+
+  /** Limits the number of steps that are visited. */
   private final Walks.Budget budget;
 
   /** The steps that have the failing one inside them. */
@@ -68,6 +73,8 @@ final class FailureWalk {
     HANDLING,
     /** A function has told its caller of the failure by its result, which was not yet tested. */
     SIGNALED,
+
+    /** It has answered its caller with an error. */
     REFUSED,
     /** It has left out other work, or its normal answer. */
     SKIPPED,
@@ -120,6 +127,7 @@ final class FailureWalk {
               error,
               marks,
               ending,
+              // A catch clause that was already left remains the deciding line.
               has(Mark.HANDLING) || at.isEmpty() ? Optional.of(location) : at)
           : this;
     }
@@ -140,7 +148,8 @@ final class FailureWalk {
     List<State> states =
         budget.isSpent()
             ? List.of()
-            : new FailureWalk(failing, nesting.around(failing), budget).from(steps, true);
+            : new FailureWalk(failing, nesting.around(failing), budget)
+                .from(steps, /* isHandler= */ true);
     return budget.isSpent() ? List.of() : states;
   }
 
@@ -162,15 +171,18 @@ final class FailureWalk {
   @SuppressWarnings("ReferenceEquality") // equal steps at other places do not fail
   private List<State> from(Step step, boolean isHandler) {
     if (step == failing) {
-      return List.of(new State(Flow.THROWS, "", Set.of(), Ending.UNKNOWN, Optional.empty()));
+      return List.of(
+          new State(Flow.THROWS, /* error= */ "", Set.of(), Ending.UNKNOWN, Optional.empty()));
     }
     if (!enclosing.contains(step)) {
       return List.of();
     }
     if (step instanceof Guard guard) {
-      List<State> states = from(guard.body(), false);
+      List<State> states = from(guard.body(), /* isHandler= */ false);
       // A failure in the cleanup is not caught by the clauses of the same guard.
-      return states.isEmpty() ? from(guard.cleanup(), false) : afterGuard(guard, states);
+      return states.isEmpty()
+          ? from(guard.cleanup(), /* isHandler= */ false)
+          : afterGuard(guard, states);
     }
     List<State> states = from(step.blocks());
     if (states.isEmpty()) {
@@ -193,7 +205,7 @@ final class FailureWalk {
 
   private List<State> from(List<List<Step>> blocks) {
     for (List<Step> block : blocks) {
-      List<State> states = from(block, false);
+      List<State> states = from(block, /* isHandler= */ false);
       if (!states.isEmpty()) {
         return states;
       }
@@ -207,7 +219,9 @@ final class FailureWalk {
       // A handler that returns from its error handling has left out its normal answer.
       return state.has(Mark.HANDLING) ? resumed.marked(Mark.SKIPPED, true) : resumed;
     }
-    // A result that names an error is no answer yet: the caller decides.
+    // A function signals the failure by setting a flag, by returning null or false from its error
+    // handling, or by reaching its end without its normal result. Only a caller that uses the
+    // result can notice.
     boolean signals =
         state.has(Mark.SIGNALED)
             || (state.has(Mark.HANDLING) && state.flow() == Flow.RETURNS_NOTHING)
@@ -250,6 +264,10 @@ final class FailureWalk {
     return afterCleanup;
   }
 
+  /**
+   * Whether the failing step calls a service, and all clauses catch only connection errors and
+   * timeouts.
+   */
   private boolean catchesOnlyUnreachable(Guard guard) {
     return failing.does(Action.CALL)
         && guard.clauses().stream()
@@ -267,8 +285,9 @@ final class FailureWalk {
         failing instanceof Use use
             ? use.action() == Action.CALL ? "service-outages" : "store-outages"
             : "outages";
-    // An empty type stands for the original error, which a clause catches if its type is named like
-    // an outage.
+    // A clause without types catches everything. An empty thrown type stands for the original
+    // error, which a clause catches if its type is named like an outage. Names such as NotFound or
+    // Duplicate are in "no-outages", because they are regular answers.
     return clause.types().isEmpty()
         || clause.types().stream()
             .anyMatch(
@@ -318,12 +337,17 @@ final class FailureWalk {
 
   /** Notes whether a step that is jumped over answers the request or uses another library. */
   private State skip(Step step, State state) {
+    // The work after the end of the process is irrelevant, because that is a failure anyway.
     if (state.has(Mark.SKIPPED) || state.flow() == Flow.ENDS_PROCESS) {
       return state;
     }
     return isOtherWork(step) ? state.marked(Mark.SKIPPED, true) : state;
   }
 
+  /**
+   * Whether a step, or one inside it, responds or needs a remote system through another library
+   * than the failing one. Further calls of the same library would fail as well.
+   */
   private boolean isOtherWork(Step step) {
     if (step instanceof Use use
         && (use.action() == Action.RESPOND
@@ -347,6 +371,7 @@ final class FailureWalk {
     if (step instanceof Use use) {
       return List.of(isHandling && isRetry(use) ? state.with(Flow.THROWS) : afterUse(use, state));
     }
+    // Outside error handling, a refusal or a flag has another cause than this failure.
     if (step instanceof Refusal) {
       return List.of(isHandling ? state.marked(Mark.REFUSED, true) : state);
     }
@@ -364,6 +389,8 @@ final class FailureWalk {
           afterGuard(guard, run(guard.body(), List.of(state))),
           it -> isHandling ? it.marked(Mark.HANDLING, true) : it);
     }
+    // Background work matters only in error handling, where it may still settle or forward the
+    // message.
     if (step instanceof Invocation
         || step instanceof Repeat
         || (step instanceof Background && isHandling)) {
@@ -382,6 +409,7 @@ final class FailureWalk {
         && failed.action() == use.action()
         && failed.call().library() == use.call().library()
         && address(failed).equals(address(use))
+        // The same send from another line is a retry; other operations must be the very same call.
         && (use.action() == Action.SEND || failed.at().equals(use.at()));
   }
 
@@ -397,6 +425,7 @@ final class FailureWalk {
       case REQUEUE -> state.settledAs(Ending.REQUEUES, use.at());
       // To send or store something while handling the error keeps a record of the message.
       case SEND, WRITE -> isHandling ? state.settledAs(Ending.FORWARDS, use.at()) : state;
+      // A response from error handling replaces the normal answer.
       case RESPOND -> isHandling ? state.marked(Mark.SKIPPED, true) : state;
       default -> state;
     };
@@ -420,16 +449,18 @@ final class FailureWalk {
 
   private List<State> choose(Choice choice, State state) {
     if (state.has(Mark.HANDLING)) {
+      // The failure has happened, so a test for an error is true.
       return choice.condition() == Condition.IS_THERE_AN_ERROR
           ? run(choice.then(), List.of(state))
           : afterBothBranches(choice, state);
     }
     State withoutSignal = state.marked(Mark.SIGNALED, false);
     if (state.has(Mark.SIGNALED)) {
-      // The first decision after a signal is taken to test it.
+      // The first decision after a signal is assumed to test it. The failure takes the branch that
+      // gives up, or else the one that does not acknowledge the message.
       Optional<List<Step>> failureBranch =
           choice.blocks().stream()
-              .filter(it -> givesUpDirectly(it, false))
+              .filter(it -> givesUpDirectly(it, /* isNested= */ false))
               .findFirst()
               .or(
                   () ->
@@ -443,8 +474,8 @@ final class FailureWalk {
       }
     }
     // Once the code goes on as usual, its other reasons to give up are not this failure's doing.
-    boolean thenGivesUp = givesUpDirectly(choice.then(), false);
-    return thenGivesUp == givesUpDirectly(choice.otherwise(), false)
+    boolean thenGivesUp = givesUpDirectly(choice.then(), /* isNested= */ false);
+    return thenGivesUp == givesUpDirectly(choice.otherwise(), /* isNested= */ false)
         ? afterBothBranches(choice, withoutSignal)
         : run(thenGivesUp ? choice.otherwise() : choice.then(), List.of(withoutSignal));
   }
@@ -466,7 +497,7 @@ final class FailureWalk {
     for (Step step : block) {
       boolean isPlainReturn = step instanceof Exit exit && exit.jump() == Jump.RETURN_NOTHING;
       if ((step instanceof Invocation || step instanceof Guard)
-          ? givesUpDirectly(step.blocks().get(0), true)
+          ? givesUpDirectly(step.blocks().get(0), /* isNested= */ true)
           : givesUp(step) && !(isNested && isPlainReturn)) {
         return true;
       }
@@ -478,6 +509,7 @@ final class FailureWalk {
     return Step.flatten(block).anyMatch(it -> it.does(Action.ACKNOWLEDGE));
   }
 
+  /** Whether a step reports an error or abandons the work. Returning a value is a normal answer. */
   private static boolean givesUp(Step step) {
     return step instanceof Refusal
         || step.does(Action.REJECT)

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Says what a handler does when one of its steps fails, by summarizing the states of a {@link
- * FailureWalk}.
+ * FailureWalk}. An {@link Ending} is what happens to the message; {@code FORWARDS} means that the
+ * code sends or stores it elsewhere. A guard is a try statement.
  */
 final class Failures {
   /** The endings after which the message, or a record of it, still exists. */
@@ -53,6 +54,8 @@ final class Failures {
   }
 
   private OnError onError(State state) {
+    // The error is passed on if the handler throws, answers with an error, or returns the message
+    // to the broker as failed.
     if (state.fails()
         || state.has(Mark.REFUSED)
         || state.settled() == Ending.REQUEUES
@@ -61,6 +64,9 @@ final class Failures {
     }
     // Node ends the process when a promise is rejected and nothing handles that.
     boolean mayCrash = state.has(Mark.UNOBSERVED) && language == Language.JAVASCRIPT;
+    // The error is not certainly ignored if only connection errors are caught, if the handler
+    // leaves out other work, or if it reports the failure in a result or flag that was not seen to
+    // be tested.
     return mayCrash
             || state.has(Mark.ONLY_UNREACHABLE)
             || state.has(Mark.SKIPPED)
@@ -87,7 +93,11 @@ final class Failures {
         .orElse(AfterFailure.UNKNOWN);
   }
 
-  /** Whether an inner clause drops an error, while one around it keeps the message. */
+  /**
+   * Whether an inner catch clause drops an error, while one around it keeps the message. The inner
+   * one then guards only an optional part of the work. An ending without a location comes from no
+   * clause at all.
+   */
   private boolean isOfOptionalPart(AfterFailure drop) {
     return (drop.ending() == Ending.RETURNS || drop.ending() == Ending.ACKNOWLEDGES)
         && guards()

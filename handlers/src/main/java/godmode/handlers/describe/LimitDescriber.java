@@ -27,12 +27,15 @@ final class LimitDescriber {
   private final Walks walks;
   private final String owner;
   private final Targets targets;
+
+  /** Tests whether a host name belongs to a known component. */
   private final Predicate<String> isComponent;
+
   private final LimitReader reader;
   private final List<String> command;
   private final Set<Limit> limits = new LinkedHashSet<>();
 
-  /** For each server, the pool of each connection string. */
+  /** For each server, the pool size of each connection string. */
   private final Map<String, Map<String, Limit>> poolsByServer = new LinkedHashMap<>();
 
   /** Takes the words of the command that starts the owner. */
@@ -52,6 +55,7 @@ final class LimitDescriber {
   }
 
   List<Limit> limits() {
+    // Several calls can use one server or pool object, whose limits are added only once.
     Set<LibraryObject> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Step.Use use : walks.trace.calls()) {
       LibraryObject subject = subject(use);
@@ -90,12 +94,15 @@ final class LimitDescriber {
             : Limit.Value.byDefault(size),
         new Limit.Setting(
             "the sum of the pool sizes in its " + pools.size() + " connection strings",
-            "",
+            /* text= */ "",
             Limit.Unit.NUMBER,
             first.setting().at()));
   }
 
-  /** The shortest time limit of a request, wherever it goes; empty if one cannot be read. */
+  /**
+   * The shortest response timeout of a request, wherever it goes; empty unless the code itself sets
+   * it to a finite, readable value.
+   */
   private Optional<Limit> longestWait(Step.Use request) {
     List<Arguments> sources = List.of(Arguments.ofChain(request.call()));
     return rulesOf(request).stream()
@@ -122,6 +129,7 @@ final class LimitDescriber {
     return use.call().chain().stream()
         // A call that configures an object follows it in the chain.
         .skip(use.action() == Action.CONFIGURE ? 1 : 0)
+        // A plain member access, such as server.options, creates no object of its own.
         .filter(it -> it.origin() != LibraryObject.Origin.MEMBER)
         .findFirst()
         .orElse(use.call());
@@ -164,14 +172,19 @@ final class LimitDescriber {
                     owner,
                     isClient ? Limit.Layer.LIBRARY : Limit.Layer.SERVER,
                     rule.program(),
-                    new Limit.Scope(rule.side(), isClient ? targets.of(use).name() : "", ""),
+                    new Limit.Scope(
+                        rule.side(), isClient ? targets.of(use).name() : "", /* route= */ ""),
                     rule.kind(),
                     reading.value(),
                     reading.setting()))
+        // Only rules for pools have a host pattern, which finds the server in a connection string.
         .ifPresent(it -> add(it, rule, rule.host().isEmpty() ? "" : reader.address(rule, sources)));
   }
 
-  /** Pools add up, and a default counts, only if a connection string names its server. */
+  /**
+   * Adds a limit, or notes it for the sum of the pools that connect to one server. For a rule with
+   * a host pattern, a default counts only if the connection string names a known server.
+   */
   private void add(Limit limit, LimitRule rule, String address) {
     Optional<String> server =
         rule.host()

@@ -16,8 +16,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Evaluates one rule for a limit with the arguments of a call. A sketch is the text of a value with
- * gaps for its unknown parts.
+ * Evaluates one {@link LimitRule} with the arguments of a call. A sketch is the text of a value
+ * with gaps for its unknown parts.
+ *
+ * <p>In a rule, {@code when} has patterns that arguments must match, {@code from} names the
+ * arguments that may hold the limit, {@code within} finds it in a connection string, and {@code
+ * fallback} is the library's default. A rule can also say that a written value means {@code
+ * default}, {@code unlimited} or {@code none}, which is that the limit does not apply. The {@code
+ * sources} are the argument lists to search, in order.
  */
 final class LimitReader {
 
@@ -73,7 +79,8 @@ final class LimitReader {
       String text = argument.map(this::text).orElse("");
       if (argument.isPresent() && !rule.means("default", text)) {
         Limit.Setting setting = setting(name, rule.unit(), argument.get(), call);
-        // A bare number is no duration in a language that has a type for them.
+        // A bare number other than 0 is no duration in a language that has a type for them, such as
+        // Go. The setting has a text only if it is a bare number.
         boolean lacksUnit =
             rule.unit() == Limit.Unit.SECONDS_WITH_SUFFIX
                 && !setting.text().isEmpty()
@@ -90,7 +97,7 @@ final class LimitReader {
             defaultText ->
                 new Reading(
                     Limit.Value.byDefault(value(rule, defaultText).amount()),
-                    new Limit.Setting(rule.from().get(0), "", rule.unit(), call)));
+                    new Limit.Setting(rule.from().get(0), /* text= */ "", rule.unit(), call)));
   }
 
   /** The connection string of a call, with gaps; empty if it has none. */
@@ -115,10 +122,14 @@ final class LimitReader {
             poolSize ->
                 new Reading(
                     poolSize,
-                    new Limit.Setting("the pool size in its address", "", rule.unit(), call)));
+                    new Limit.Setting(
+                        "the pool size in its address", /* text= */ "", rule.unit(), call)));
   }
 
-  /** Whether options that cannot be read may hold an argument, or the field {@code pool.max}. */
+  /**
+   * Whether the argument may be set in options that cannot be read. For a field such as {@code
+   * pool.max}, that includes a {@code pool} whose fields are not known.
+   */
   private static boolean mayBeHidden(String name, List<Arguments> sources) {
     int dot = name.indexOf('.');
     return sources.stream().anyMatch(Arguments::hasUnknownOptions)
@@ -137,6 +148,7 @@ final class LimitReader {
     if (rule.overflow().isEmpty() || !size.value().isKnown() || size.value().isUnlimited()) {
       return size;
     }
+    // The only entry has the name of the overflow argument and its default.
     Map.Entry<String, String> overflowDefault = rule.overflow().entrySet().iterator().next();
     String name = overflowDefault.getKey();
     Optional<Binding> overflowArgument = find(name, sources);
@@ -164,7 +176,10 @@ final class LimitReader {
             .map(it -> setting(name, rule.unit(), it, call))
             .orElse(
                 new Limit.Setting(
-                    name, "", rule.unit(), isSizeKeywordArgument ? sizeSetting.at() : call));
+                    name,
+                    /* text= */ "",
+                    rule.unit(),
+                    isSizeKeywordArgument ? sizeSetting.at() : call));
     return new Reading(
         new Limit.Value(
             overflowArgument.isPresent() ? Limit.Origin.WRITTEN : size.value().origin(),
@@ -174,13 +189,14 @@ final class LimitReader {
             sizeSetting.text(),
             sizeSetting.unit(),
             sizeSetting.at(),
-            0,
+            /* minimum= */ 0,
             Optional.of(overflow)));
   }
 
   /** Only a number that is written in place gets a text, which a fix may replace. */
   private Limit.Setting setting(
       String name, Limit.Unit unit, Binding argument, SourceLocation call) {
+    // An argument that the library's description supplies has no location in the code.
     SourceLocation location = argument.isSetByRule() ? call : argument.at();
     Matcher literal =
         Pattern.compile("\\b" + Pattern.quote(name.substring(name.lastIndexOf('.') + 1)) + LITERAL)
@@ -192,7 +208,7 @@ final class LimitReader {
             unit,
             new SourceLocation(
                 location.file(), location.line(), location.column() + literal.start("number")))
-        : new Limit.Setting(name, "", unit, location);
+        : new Limit.Setting(name, /* text= */ "", unit, location);
   }
 
   private static Limit.Value value(LimitRule rule, String text) {
@@ -216,6 +232,7 @@ final class LimitReader {
     return sources.stream().flatMap(it -> it.find(name).stream()).findFirst();
   }
 
+  /** Returns the value of an argument, or a gap if it is unknown or set only on some paths. */
   private String text(Binding argument) {
     return texts
         .exactly(argument.value())

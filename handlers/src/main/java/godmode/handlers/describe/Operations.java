@@ -19,6 +19,8 @@ import java.util.Set;
  */
 public final class Operations {
   private static final Set<String> MODIFYING_METHODS = Set.of("POST", "PUT", "PATCH", "DELETE");
+
+  /** Evaluates values without environment variables, and writes a gap for each unknown part. */
   private static final Texts TEXTS = Texts.WITHOUT_DEPLOYMENT;
 
   private Operations() {}
@@ -35,6 +37,7 @@ public final class Operations {
   }
 
   private static Optional<RegisteredOperation> of(Use registration, Run run, Language language) {
+    // In Python, a decorator gets the function that it registers as an argument.
     Optional<String> decoratedName =
         Arguments.of(registration.call().arguments())
             .find("function")
@@ -61,7 +64,10 @@ public final class Operations {
         .map(method -> RegisteredOperation.route(name, method, path, run.at()));
   }
 
-  /** Celery and Dramatiq run functions as tasks, over whichever broker they are given. */
+  /**
+   * Whether the library has no fixed product as its target: Celery and Dramatiq run functions as
+   * tasks, over whichever broker they are given.
+   */
   private static boolean isTaskQueue(Use registration, Language language) {
     return language == Language.PYTHON && registration.call().library().target().equals("broker");
   }
