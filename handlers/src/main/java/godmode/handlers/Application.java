@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 /**
  * The source files in one language that some components run.
  *
- * @param owners several if containers are built from the same files
- * @param presumedOwners those that no build and no name ties to the files
+ * @param owners the containers or modules that run the files; several if containers are built from
+ *     the same files
+ * @param presumedOwners the components that probably run the files, although no build and no name
+ *     ties them to the files
  */
 record Application(
     Language language,
@@ -33,6 +35,10 @@ record Application(
     return Stream.concat(owners.stream(), presumedOwners.stream()).toList();
   }
 
+  /**
+   * Whether it is only a guess that a component runs this code: the component merely has an image
+   * of the same name, or is a presumed owner.
+   */
   boolean isPresumed(Runner runner) {
     return runner.isOnlyByImage()
         || presumedOwners.stream().anyMatch(it -> it.id().equals(runner.name()));
@@ -40,6 +46,7 @@ record Application(
 
   /** The version of a library that a dependency file beside or above the code pins. */
   Optional<String> versionOf(Library library, ParsedRepository repository) {
+    // The shortest folder path among the source files is the application's top folder.
     String rootFolder =
         files.stream()
             .map(SourceFile::folder)
@@ -59,6 +66,8 @@ record Application(
                   file ->
                       file.name()
                           .matches("requirements.*|pyproject.toml|package.json|go.mod|.*csproj"))
+              // A file at the repository's root, or in or above the top folder, applies to the
+              // code.
               .filter(
                   it -> it.folder().isEmpty() || (rootFolder + "/").startsWith(it.folder() + "/"))
               // The nearest dependency file comes first.

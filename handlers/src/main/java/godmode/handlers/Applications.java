@@ -66,6 +66,7 @@ final class Applications {
       List<ApplicationFolders.Owner> owners = folders.owners(file);
       owners.forEach(
           owner -> filesByOwner.computeIfAbsent(owner, unused -> new ArrayList<>()).add(file));
+      // Tests, examples and the like do not run in production, and so form no application.
       if (owners.isEmpty() && ApplicationFolders.isRun(file.path())) {
         unownedByFolder.computeIfAbsent(moduleFolder(file), unused -> new ArrayList<>()).add(file);
       }
@@ -92,11 +93,14 @@ final class Applications {
           }
         });
     addPublished(applications);
+    // Code that no container or module owns gets an owner below, as a program that is started
+    // manually.
     // Beside applications, a script is a tool, but a compiled module is a program of its own.
     boolean isCompiled = language == Language.GO || language == Language.CSHARP;
     if (isCompiled || applications.stream().allMatch(it -> it.allOwners().isEmpty())) {
       for (Application application : List.copyOf(applications)) {
         if (application.allOwners().isEmpty() && hasProgram(application.files())) {
+          // A Go module with several main packages is one application for each of them.
           Map<String, Application> programs = GoPrograms.of(application, repository);
           if (programs.size() > 1) {
             programs.forEach((name, program) -> addStartedByHand(program, name));
@@ -120,11 +124,13 @@ final class Applications {
             .filter(
                 application ->
                     Runner.of(application, repository, catalog).stream()
+                        // A runner without a unit is only a module, which no deployment starts.
                         .allMatch(runner -> runner.unit().isEmpty()))
             .toList();
     List<List<DeployedUnit>> unitsByApplication =
         new PublishedImages(repository, catalog, language, imageFolders).unitsOf(undeployed);
     for (int i = 0; i < undeployed.size(); i++) {
+      // A matching name is stronger evidence than a guess from the image.
       List<DeployedUnit> namesakes = namedAfter(undeployed.get(i));
       for (DeployedUnit unit : namesakes.isEmpty() ? unitsByApplication.get(i) : namesakes) {
         for (Evidence.Source source : unit.sources()) {
@@ -140,6 +146,7 @@ final class Applications {
         application.owners().stream().map(ApplicationFolders.Owner::id).collect(Collectors.toSet());
     String stem = stem(RepositoryPath.name(moduleFolder(application.files().get(0))));
     // A name that fits several modules identifies none.
+    // Without an owner, no module is known whose name could match.
     if (ownerIds.isEmpty()
         || stem.isEmpty()
         || modules.startable().stream().filter(it -> stem(it.folderName()).equals(stem)).count()
@@ -148,7 +155,9 @@ final class Applications {
     }
     return UnitGroups.of(repository, catalog).stream()
         .flatMap(group -> group.servers().stream())
+        // A unit with a known product, such as Redis, does not run the repository's code.
         .filter(unit -> unit.product().technology().isEmpty() && stem(unit.name()).equals(stem))
+        // A unit that is known to run another module is excluded.
         .filter(
             unit ->
                 ReadinessProbe.moduleOf(unit, repository, catalog).stream()
@@ -156,6 +165,7 @@ final class Applications {
         .toList();
   }
 
+  /** A name in lower case, without separators and without an ending such as "service". */
   private static String stem(String name) {
     return ROLE_ENDING.matcher(Arguments.fold(name)).replaceFirst("");
   }
@@ -171,7 +181,10 @@ final class Applications {
         .orElse(folder.isEmpty() ? "application" : RepositoryPath.name(folder));
   }
 
-  /** A program without an image runs beside the stores and brokers of each deployment. */
+  /**
+   * Presumes that a program without an image is started manually beside each deployment that has
+   * stores or brokers, since it probably uses them.
+   */
   private void addStartedByHand(Application application, String name) {
     UnitGroups.of(repository, catalog).stream()
         .flatMap(group -> group.running().stream())
@@ -182,6 +195,10 @@ final class Applications {
             source -> application.presumedOwners().add(new ApplicationFolders.Owner(name, source)));
   }
 
+  /**
+   * The nearest folder at or above a file that is a module or from which an image is built; empty
+   * for the repository's root.
+   */
   private String moduleFolder(SourceFile file) {
     String folder = file.folder();
     while (!folder.isEmpty() && modules.in(folder).isEmpty() && !imageFolders.contains(folder)) {

@@ -32,6 +32,12 @@ record BrokerDirections(
   /** The target of a library that works with several brokers, such as MassTransit. */
   private static final String ANY_BROKER = TECHNOLOGY_PREFIX + "broker";
 
+  /**
+   * One way in which the code uses a broker.
+   *
+   * @param target a component, or a product as in {@code technology:kafka}
+   * @param kind whether the code publishes or consumes
+   */
   private record Direction(String target, ConnectionKind kind) {}
 
   void report(Runner runner, List<DescribedHandler> handlers, EvidenceSink sink) {

@@ -30,6 +30,8 @@ final class BrowserCode {
   private static boolean runsInBrowser(SourceFile file) {
     LibraryNames words = Libraries.words();
     List<String> imports = ImportLines.of(file).stream().map(ImportLines.Import::module).toList();
+    // Code that imports a server's modules renders pages or drives a browser, but runs in the
+    // container.
     return imports.stream().noneMatch(it -> words.matches("server-modules", it))
         && (imports.stream().anyMatch(it -> words.matches("browser-modules", it))
             || MEMBER

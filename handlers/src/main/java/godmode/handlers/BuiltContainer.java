@@ -37,7 +37,11 @@ final class BuiltContainer {
 
   private final ComposeService service;
   private final Dockerfile dockerfile;
+
+  /** The folder of the build context, from the repository's root; empty for the root itself. */
   private final String context;
+
+  /** The paths of the repository that the container copies or mounts. */
   private final CopiedPaths paths;
 
   private BuiltContainer(
@@ -51,6 +55,7 @@ final class BuiltContainer {
   /** Empty unless the owner is a Compose service whose Dockerfile is in the repository. */
   static Optional<BuiltContainer> of(ApplicationFolders.Owner owner, ParsedRepository repository) {
     for (ComposeProject project : repository.of(ComposeProject.class)) {
+      // An owner that comes from Compose names its project by the project's files.
       if (owner.source().unit().equals("compose:" + String.join("+", project.files()))) {
         for (ComposeService service : project.services()) {
           if (service.name().equals(owner.id())) {
@@ -80,6 +85,7 @@ final class BuiltContainer {
         .dockerfile()
         .flatMap(repository.snapshot()::file)
         .map(file -> DockerfileReader.read(file, build.target(), build.arguments()))
+        // A Dockerfile without a base image is unreadable or incomplete.
         .filter(it -> it.base().isPresent())
         .map(it -> new BuiltContainer(service, it, build.context().written(), repository));
   }
@@ -126,7 +132,11 @@ final class BuiltContainer {
         || catalog.byImage(base).filter(it -> it.stateful()).isPresent();
   }
 
-  /** The Go programs that it is known to run, as folders of main packages; none if unknown. */
+  /**
+   * The Go programs that it is known to run, as folders of main packages; none if unknown.
+   *
+   * @param mainFiles the Go files of the main packages
+   */
   List<String> goPrograms(List<SourceFile> mainFiles) {
     List<String> copiedPrograms =
         mainFiles.stream()
@@ -150,16 +160,21 @@ final class BuiltContainer {
     boolean mayCompile = dockerfile.steps().stream().anyMatch(BUILD_TOOL.asPredicate());
     // "./..." builds every package.
     boolean buildsAll = buildWords.stream().anyMatch(it -> it.endsWith("/..."));
+    // A build that names no package compiles the one in the context folder.
     boolean buildsContext = builtPrograms.isEmpty() && buildsGo() && !buildsAll;
     // The signs go from the strongest to the weakest, and the first that names a program decides.
     return Stream.of(
+            // The command is "go run" with the program's path.
             copiedPrograms.stream()
                 .filter(it -> command.contains("run") && hasPath(command, it))
                 .toList(),
+            // The command starts a binary with the program's name.
             candidates.stream().filter(it -> hasName(command, it)).toList(),
             copiedPrograms.stream().filter(it -> buildsContext && it.equals(context)).toList(),
+            // The Compose service has the program's name.
             candidates.stream().filter(it -> hasName(List.of(service.name()), it)).toList(),
             builtPrograms,
+            // The image gets the source of a single program, and has a step that can compile it.
             pickedPrograms.size() == 1 && mayCompile ? pickedPrograms : List.<String>of(),
             copiedPrograms.size() == 1 && mayCompile ? copiedPrograms : List.<String>of())
         .filter(it -> !it.isEmpty())

@@ -33,9 +33,11 @@ final class GoPrograms {
       List<SourceFile> files = filesOf(List.of(folder), module.files(), repository);
       String name = name(folder);
       boolean isUnique = names.indexOf(name) == names.lastIndexOf(name);
+      // A program at the repository's root has no path that could serve as its name.
+      boolean isAtRoot = folder.isEmpty();
       programs.put(
           // Programs of the same name are told apart by their paths.
-          isUnique || folder.isEmpty() ? name : folder.replace("cmd/", "").replace('/', '-'),
+          isUnique || isAtRoot ? name : folder.replace("cmd/", "").replace('/', '-'),
           new Application(module.language(), files));
     }
     return programs;

@@ -50,7 +50,11 @@ public final class HandlersDetector implements Detector {
    */
   private static final String HELD_TASKS = "held-tasks";
 
-  /** The handlers that one component runs in one deployment. */
+  /**
+   * The handlers that one component runs in one deployment.
+   *
+   * @param runner the component, usually a container
+   */
   private record Deployed(Runner runner, List<DescribedHandler> handlers) {}
 
   /** What one application shows by itself. Applications are analyzed in parallel. */
@@ -116,6 +120,7 @@ public final class HandlersDetector implements Detector {
       probes.stream()
           .filter(
               probe ->
+                  // The probe belongs to this component if both the name and the deployment match.
                   probe.unit().name().equals(deployed.runner().name())
                       && probe.unit().sources().equals(deployed.runner().sources()))
           .forEach(probe -> report(probe, deployed.handlers(), needs, sink));
@@ -134,13 +139,16 @@ public final class HandlersDetector implements Detector {
       EvidenceSink sink = evidence::add;
       EvidenceSink.Scoped out = sink.of(id(), application.allOwners().get(0).source());
       Sources sources = sources(application, languageFiles, out);
+      // Go programs that differ only in their main packages can reuse one trace of the common code.
       boolean usesSharedTrace = siblings.canShareTrace(application, sources);
       if (usesSharedTrace && sharedWalks == null) {
         sharedWalks = new Walks(Tracer.traceWithout(sources, siblings.mainPaths(application)));
       }
       Walks walks =
           usesSharedTrace && sharedWalks != null ? sharedWalks : new Walks(Tracer.trace(sources));
-      // A shared trace lacks the values that each main function sets.
+
+      // The result is partial if the trace stopped at its size limit, or if it is shared: a shared
+      // trace lacks the values that each main function sets.
       if (usesSharedTrace || !walks.trace().isComplete()) {
         out.stated(
             Claim.Unreadable.advisory("its application is too large for all calls to be followed"),
@@ -163,7 +171,8 @@ public final class HandlersDetector implements Detector {
         .forEach(it -> application.owners().forEach(owner -> it.report(owner, sink)));
     List<Deployed> deployed = describe(application, sources, walks, repository, catalog, sink);
     BrokerDirections directions = new BrokerDirections(application, repository, catalog);
-    // What rests on a presumed owner must not change findings that need no opt-in.
+    // Directions and held tasks can fail a check by default, so they must not rest on a guess about
+    // which component runs the code.
     List<Deployed> withCertainOwner =
         deployed.stream().filter(it -> !application.isPresumed(it.runner())).toList();
     withCertainOwner.forEach(it -> directions.report(it.runner(), it.handlers(), sink));
@@ -174,7 +183,10 @@ public final class HandlersDetector implements Detector {
         .toList();
   }
 
-  /** One component may delay the tasks that another runs, so all of a deployment are read. */
+  /**
+   * Reports how long Celery tasks stay unacknowledged. One component may delay the tasks that
+   * another runs, so the handlers of all components in the runner's deployment are read.
+   */
   private void reportHeldTasks(Runner runner, List<Deployed> deployedRunners, EvidenceSink sink) {
     List<Handler> deploymentHandlers =
         deployedRunners.stream()
@@ -196,6 +208,8 @@ public final class HandlersDetector implements Detector {
         application.language(),
         application.files(),
         languageFiles,
+        // Tracing starts in files that import a library with handlers or messages, or that contain
+        // a word which suggests such work.
         module -> libraries.containing(module).filter(Library::startsTracing).isPresent(),
         libraries.rootWords()::occursIn,
         (location, why) -> out.stated(Claim.Unreadable.advisory(why), location));
@@ -208,6 +222,7 @@ public final class HandlersDetector implements Detector {
       ParsedRepository repository,
       TechnologyLookup catalog,
       EvidenceSink sink) {
+    // Without any code that starts by itself, there are no handlers.
     if (walks.trace().runs().isEmpty()) {
       return List.of();
     }
@@ -226,9 +241,11 @@ public final class HandlersDetector implements Detector {
               library ->
                   versions.computeIfAbsent(library, it -> application.versionOf(it, repository)));
       List<DescribedHandler> handlers = describer.handlers();
+      // A limit is reported only if it is certain that this component runs the code.
       if (!application.isPresumed(runner)) {
         CodeLimits.report(describer, runner, repository, sink);
       }
+      // Runners with a common source file are in the same deployment.
       List<Runner> peers =
           runners.stream()
               .filter(it -> !Collections.disjoint(it.sources(), runner.sources()))
@@ -252,6 +269,7 @@ public final class HandlersDetector implements Detector {
                     Roles.isNeverStarted(runner, described, sources)
                         ? Roles.Verdict.DOES_NOT_RUN
                         : roles.of(runner, described));
+        // A timer in a web page runs in the browser, and not in the container that serves the page.
         if (verdict != Roles.Verdict.DOES_NOT_RUN && !BrowserCode.isTimer(described, repository)) {
           running.add(
               verdict == Roles.Verdict.RUNS ? described : Roles.withPresumedOwner(described));
@@ -273,6 +291,7 @@ public final class HandlersDetector implements Detector {
       Handler handler = described.handler();
       Trigger trigger = handler.trigger();
       out.inferred(new Claim.WiringSeen(handler), trigger.at());
+      // Start-up code (PROGRAM) is no entry point that others can trigger.
       if (trigger.kind() != TriggerKind.PROGRAM) {
         Wiring.EntryKind kind = Wiring.EntryKind.valueOf(trigger.kind().name());
         out.inferred(
@@ -295,6 +314,7 @@ public final class HandlersDetector implements Detector {
         .filter(it -> !probe.path().isEmpty() && it.path().equals(probe.path()))
         .flatMap(it -> needs.of(it).stream())
         .map(Needs.Found::need)
+        // Only a dependency whose outage fails the handler also fails the probe.
         .filter(it -> it.type() == EdgeType.WAITS)
         .map(Wiring.Need::target)
         .distinct()

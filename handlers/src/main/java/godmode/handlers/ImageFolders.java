@@ -19,13 +19,18 @@ import java.util.stream.Collectors;
  * Dockerfile whose paths are all found in that folder.
  */
 final class ImageFolders {
+
+  /** The folders, as paths from the repository's root. */
   private final Set<String> folders = new HashSet<>();
+
+  /** The last segments of the images' names, which are also the folders' names. */
   private final Set<String> imageNames = new HashSet<>();
 
   ImageFolders(ParsedRepository repository, TechnologyLookup catalog) {
     Set<String> images =
         UnitGroups.of(repository, catalog).stream()
             .flatMap(group -> group.servers().stream())
+            // A published image is one that the deployment pulls by name instead of building it.
             .filter(it -> !it.image().isBuilt() && !it.image().reference().isEmpty())
             .map(ImageFolders::imageName)
             .collect(Collectors.toSet());

@@ -33,6 +33,7 @@ final class KnownRoutes {
   private static final Pattern DISTINCT_REQUEST =
       Pattern.compile("(?s)[A-Z]+ (?:/api|/v\\d+)*+/\\w[^/]*/.+");
 
+  /** The HTTP routes, such as {@code GET /orders/{id}}, by the component that serves them. */
   private final Map<String, Set<String>> routesByOwner = new HashMap<>();
 
   /** The handlers of remote procedures, by their folded names. */
@@ -45,9 +46,11 @@ final class KnownRoutes {
   private final Map<List<String>, List<Receiver>> receiverCache = new HashMap<>();
 
   /**
-   * What an effect reaches.
+   * A component that a call or a message reaches.
    *
    * @param route the name of the route that answers; empty if that is not known
+   * @param isCertain false if the component is unknown, or only guessed from a path that could
+   *     match by chance
    */
   record Receiver(String component, String route, boolean isCertain) {}
 
@@ -60,6 +63,7 @@ final class KnownRoutes {
         routesByOwner.computeIfAbsent(handler.owner(), unused -> new LinkedHashSet<>()).add(route);
       }
       if (isProcedure(handler.trigger().library())) {
+        // A procedure that is called through a broker is named by its topic or queue.
         String name = handler.trigger().options().text(HandlerOption.CHANNEL).orElse(route);
         procedures.computeIfAbsent(fold(name), unused -> new ArrayList<>()).add(handler);
       } else if (isRoute) {
@@ -70,6 +74,7 @@ final class KnownRoutes {
     }
   }
 
+  /** Whether a library makes remote procedure calls, as gRPC and Thrift do. */
   private static boolean isProcedure(String library) {
     return Libraries.words().matches("procedures", library);
   }
@@ -97,16 +102,19 @@ final class KnownRoutes {
     if (isUnknown) {
       List<Receiver> guessedReceivers = isProcedure ? procedureServers : answering(caller, request);
       return guessedReceivers.isEmpty()
-          ? List.of(new Receiver(target, routeFor(target, request), false))
+          ? List.of(new Receiver(target, routeFor(target, request), /* isCertain= */ false))
           : guessedReceivers;
     }
-    // A request through a broker waits for the broker and for the component that replies.
+    // A request through a broker waits for the broker and for the component that replies. A target
+    // that names a product, as "technology:nats" does, is such a broker.
     boolean isBroker = target.startsWith("technology:");
     List<Receiver> serversOfTarget =
         procedureServers.stream().filter(it -> it.component().equals(target)).toList();
     return serversOfTarget.isEmpty()
         ? Stream.concat(
-                Stream.of(new Receiver(target, isBroker ? "" : routeFor(target, request), true)),
+                Stream.of(
+                    new Receiver(
+                        target, isBroker ? "" : routeFor(target, request), /* isCertain= */ true)),
                 procedureServers.stream().filter(it -> isBroker))
             .toList()
         : serversOfTarget;
@@ -123,7 +131,8 @@ final class KnownRoutes {
         sameName.stream()
             .filter(it -> it.trigger().function().equalsIgnoreCase(procedure))
             .toList();
-    return ofSingleFile(caller, sameQualifiedName.isEmpty() ? sameName : sameQualifiedName, true);
+    return ofSingleFile(
+        caller, sameQualifiedName.isEmpty() ? sameName : sameQualifiedName, /* isCertain= */ true);
   }
 
   /** A path that one other component has is probably meant for it, although its host is unknown. */
@@ -189,6 +198,7 @@ final class KnownRoutes {
         && IntStream.range(1, routeParts.length)
             .allMatch(
                 i ->
+                    // A segment in braces is a parameter, which accepts any value.
                     routeParts[i].startsWith("{")
                         || routeParts[i].equalsIgnoreCase(requestParts[i]));
   }

@@ -24,9 +24,17 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Says what each handler of a component needs, from what becomes of the errors of its effects. */
+/**
+ * Says which other components each handler of a component needs. An effect is a handler's call,
+ * message or store access; what becomes of its error decides whether the handler fails when the
+ * target is down.
+ */
 final class Needs {
-  /** Of two uses of one target, the earlier type here decides. */
+
+  /**
+   * Of two uses of one target, the earlier type here decides. If the target is down, the work fails
+   * (WAITS), has an unknown outcome, is delayed (QUEUED), or succeeds without it (OPTIONAL).
+   */
   private static final List<EdgeType> STRENGTH =
       List.of(EdgeType.WAITS, EdgeType.UNKNOWN, EdgeType.QUEUED, EdgeType.OPTIONAL);
 
@@ -71,6 +79,7 @@ final class Needs {
   List<Found> of(DescribedHandler described) {
     Handler handler = described.handler();
     Trigger trigger = handler.trigger();
+    // The key is the target and its route; "possible" in place of the route marks a guessed need.
     Map<List<String>, Found> needs = new LinkedHashMap<>();
     List<Found> possibleNeeds = new ArrayList<>();
     for (int i = 0; i < handler.effects().size(); i++) {
@@ -80,6 +89,8 @@ final class Needs {
       resultStore.ifPresent(it -> possibleNeeds.add(ofResults(handler, effect, it)));
       // Reading the result of a task asks the result store, and not the broker.
       boolean usesOnlyResults = resultStore.isPresent() && effect.kind() == EffectKind.READ;
+      // An empty target is unknown. An acknowledgment goes to the broker of the trigger, which is
+      // added below.
       if (!target.isEmpty() && effect.kind() != EffectKind.ACKNOWLEDGE && !usesOnlyResults) {
         List<KnownRoutes.Receiver> receivers = routes.receivers(handler.owner(), target, effect);
         receivers.forEach(it -> add(described, effect, it, needs));
@@ -87,6 +98,7 @@ final class Needs {
     }
     List<UnfollowedCall> unresolvedCalls = new ArrayList<>();
     for (UnfollowedCall call : described.unfollowed()) {
+      // A call whose code was not found may be a remote procedure of another component.
       List<KnownRoutes.Receiver> receivers = routes.offering(handler.owner(), call.procedure());
       receivers.forEach(it -> add(described, call.asEffect(), it, needs));
       if (receivers.isEmpty()) {
@@ -99,14 +111,16 @@ final class Needs {
               handler.owner(),
               trigger.function(),
               trigger.broker(),
-              "",
+              /* targetRoute= */ "",
               EdgeType.QUEUED,
               handler.name() + " gets its messages from it");
       needs.put(List.of(trigger.broker(), ""), new Found(need, trigger.at()));
     }
+    // Guesses about middleware would apply to every route, so none are made.
     if (!unresolvedCalls.isEmpty() && !described.isMiddleware()) {
       possibleNeeds.addAll(ofUnfollowed(described, unresolvedCalls));
     }
+    // Start-up code and middleware (PROGRAM) have no route to which a guess could belong.
     if (trigger.kind() != TriggerKind.PROGRAM) {
       possibleNeeds.forEach(it -> needs.putIfAbsent(List.of(it.need().target(), "possible"), it));
     }
@@ -127,6 +141,7 @@ final class Needs {
     Wiring.Need need =
         new Wiring.Need(
             handler.owner(),
+            // An empty route means that all of the component's work has the need.
             described.isMiddleware() ? "" : handler.trigger().function(),
             receiver.component(),
             receiver.route(),
@@ -136,6 +151,7 @@ final class Needs {
         List.of(receiver.component(), receiver.route()),
         new Found(
             need.conditional(
+                // The handler can succeed without an effect that lies in a branch.
                 type == EdgeType.WAITS && described.conditional().contains(effect.at())),
             effect.at()),
         (earlier, later) ->
@@ -147,7 +163,10 @@ final class Needs {
     Handler handler = described.handler();
     boolean mayUseStores = calls.stream().anyMatch(UnfollowedCall::isOnCollaborator);
     return Stream.concat(
+            // The first need has no edge: it only marks the handler's needs as incomplete, and "*"
+            // adds that any service may be among them.
             Stream.of(hasUnknownReceivers ? Wiring.Need.ANYWHERE : ""),
+            // A store that the handler is seen to use already has a need.
             stores.stream().filter(it -> mayUseStores && !described.targets().contains(it)))
         .map(
             target ->
@@ -167,7 +186,7 @@ final class Needs {
             handler.owner(),
             handler.trigger().function(),
             "technology:" + store,
-            "",
+            /* targetRoute= */ "",
             EdgeType.UNKNOWN,
             handler.name() + " uses a task whose result may be kept there",
             Wiring.Basis.CONNECTION),
@@ -175,6 +194,7 @@ final class Needs {
   }
 
   private EdgeType type(Handler handler, Effect effect) {
+    // An error that is passed on to the caller fails the handler.
     if (effect.onError() == OnError.PASSED) {
       return EdgeType.WAITS;
     }
@@ -186,6 +206,8 @@ final class Needs {
                 .anyMatch(
                     otherEffect ->
                         otherEffect.onError() == OnError.PASSED
+                            // Acknowledging the message and local work (WORK) are no results that
+                            // serve anyone else.
                             && otherEffect.kind() != EffectKind.ACKNOWLEDGE
                             && otherEffect.kind() != EffectKind.WORK);
     // A client that only buffers a message can still block while it has no connection.

@@ -48,17 +48,22 @@ final class PublishedImages {
     // The package of a front end often has the name of the project, and so of the server's image.
     Set<String> frontEnds =
         Modules.of(repository).all().stream()
+            // For JavaScript, the front end may be the very code that is analyzed.
             .filter(it -> language != Language.JAVASCRIPT)
             .filter(it -> Libraries.words().matches("front-ends", "/" + it.folderName()))
             .map(it -> it.id())
             .collect(Collectors.toSet());
     // So does the root of a workspace, whose server is a module below it.
     boolean isWorkspace = Modules.of(repository).startable().size() > 1;
+    // Candidates are pulled images that are neither a known product, such as Redis, nor a front
+    // end.
     UnitGroups.of(repository, catalog).stream()
         .flatMap(group -> group.servers().stream())
         .filter(it -> !it.image().isBuilt() && !it.image().reference().isEmpty())
         .filter(it -> it.product().technology().isEmpty())
         .filter(it -> !Libraries.words().matches("front-ends", it.image().reference()))
+        // A unit that matches a module is already explained, unless the match is one of the two
+        // misleading kinds above.
         .filter(
             unit ->
                 ReadinessProbe.moduleOf(unit, repository, catalog)
@@ -81,6 +86,8 @@ final class PublishedImages {
     }
     List<Set<String>> variablesByApplication =
         applications.stream()
+            // An application in an image's folder is matched by that folder, so its variables must
+            // not attract other images.
             .map(it -> folders.around(it).isPresent() ? Set.<String>of() : variablesIn(it))
             .toList();
     for (List<DeployedUnit> units : unitsByImage.values()) {
@@ -97,10 +104,14 @@ final class PublishedImages {
               .map(readVariables -> countRead(units, readVariables))
               .toList();
       int maxCount = counts.stream().max(Integer::compare).orElse(0);
+      // The image goes to the one application that reads the most of its variables; a tie decides
+      // nothing.
       if (maxCount > 0 && Collections.frequency(counts, maxCount) == 1) {
         unitsByApplication.get(counts.indexOf(maxCount)).addAll(units);
       }
     }
+    // The project's name can identify an image only if there is a single application, and is the
+    // last resort.
     if (applications.size() == 1 && unitsByApplication.get(0).isEmpty()) {
       unitsByImage.values().stream()
           .filter(units -> !folders.hasFolderOf(units.get(0)) && isNamedAfterProject(units.get(0)))

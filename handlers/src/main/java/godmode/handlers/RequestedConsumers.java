@@ -15,7 +15,11 @@ import java.util.stream.Stream;
  * are routes: nothing is queued for later, and a failure reaches the caller.
  */
 final class RequestedConsumers {
-  /** The library and the pattern of each request. */
+
+  /**
+   * The library and the message pattern (the last segment of the route) of each request that any
+   * handler sends.
+   */
   private final Set<List<String>> requested;
 
   RequestedConsumers(Stream<DescribedHandler> handlers) {
@@ -27,7 +31,10 @@ final class RequestedConsumers {
             .collect(Collectors.toSet());
   }
 
-  /** The listeners for replies are left out: they are part of the requests. */
+  /**
+   * Turns the consumers of requests into routes. A component that expects replies loses its
+   * listeners for them, which are part of the requests.
+   */
   List<DescribedHandler> asRoutes(List<DescribedHandler> handlers) {
     boolean expectsReplies =
         handlers.stream()
@@ -50,6 +57,7 @@ final class RequestedConsumers {
     Handler handler = described.handler();
     Handler.Trigger trigger = handler.trigger();
     String pattern = trigger.options().text(HandlerOption.CHANNEL).orElse("");
+    // Only a consumer whose pattern some request addresses, through the same library, is a route.
     if (described.kind() != Handler.TriggerKind.MESSAGE
         || !requested.contains(List.of(trigger.library(), RepositoryPath.name(pattern)))) {
       return described;
@@ -58,7 +66,7 @@ final class RequestedConsumers {
         new Handler.Trigger(
             Handler.TriggerKind.ROUTE,
             pattern,
-            "",
+            /* broker= */ "",
             trigger.library(),
             HandlerOptions.NONE,
             trigger.at());

@@ -43,6 +43,10 @@ final class Roles {
   private final Set<String> entryFiles;
   private final StartedCode startedCode;
 
+  /**
+   * What a container does: serve requests, process jobs, start timed jobs, or only prepare or watch
+   * the others.
+   */
   private enum Role {
     SERVER,
     WORKER,
@@ -87,6 +91,7 @@ final class Roles {
       return Verdict.DOES_NOT_RUN;
     }
     // Containers with the same command are replicas, so each of them runs the handler.
+    // Routes count as certain for every container that remains a candidate.
     return handler.kind() == Handler.TriggerKind.ROUTE
             || candidates.stream().map(it -> command(it).toList()).distinct().count() == 1
         ? Verdict.RUNS
@@ -101,7 +106,11 @@ final class Roles {
         new HandlerOptions(
             List.of(
                 new HandlerOptions.Setting(
-                    HandlerOption.OWNER_PRESUMED, "true", false, "", trigger.at())));
+                    HandlerOption.OWNER_PRESUMED,
+                    "true",
+                    /* isDefault= */ false,
+                    /* change= */ "",
+                    trigger.at())));
     return described.with(
         new Handler(
             handler.owner(),
@@ -119,12 +128,16 @@ final class Roles {
 
   /** Whether both its name and its command say that it only prepares or watches the others. */
   private static boolean isTool(Runner runner) {
-    return role(runner.name(), "") == Role.TOOL
+    return role(runner.name(), /* command= */ "") == Role.TOOL
         // The words of a runner begin with its name, which is cut off here.
-        && role("", runner.words().substring(runner.name().length())) == Role.TOOL;
+        && role(/* name= */ "", runner.words().substring(runner.name().length())) == Role.TOOL;
   }
 
-  /** The worker for its tasks can be built from another Dockerfile, and so be no peer. */
+  /**
+   * Whether a task is left to another container: this one is known to start no worker of the task's
+   * library, and another in the deployment starts one. That worker can be built from another
+   * Dockerfile, and so be no peer.
+   */
   private boolean leavesToWorker(Runner runner, DescribedHandler handler) {
     String library = handler.handler().trigger().library();
     return handler.kind() == Handler.TriggerKind.MESSAGE
@@ -135,6 +148,7 @@ final class Roles {
         && startedCode.commandsBeside(runner).anyMatch(it -> isWorker(it, library));
   }
 
+  /** The peers that probably run a handler. */
   private List<Runner> running(DescribedHandler handler) {
     List<Runner> namedAfterPackage = namedAfterFolder(handler);
     if (!namedAfterPackage.isEmpty()) {
@@ -204,6 +218,8 @@ final class Roles {
   }
 
   private static boolean isWorker(List<String> command, String library) {
+    // The location is only a placeholder; the value that is found names the worker's library, such
+    // as Celery.
     return JobLibraries.worker(command, SourceLocation.startOf(""))
         .filter(it -> it.value().equalsIgnoreCase(library))
         .isPresent();
@@ -211,6 +227,8 @@ final class Roles {
 
   /** Whether a command in Python starts only another kind of work than that of a handler. */
   static boolean isNeverStarted(Runner runner, DescribedHandler handler, Sources sources) {
+    // The signs below are known only for Python. A command that may start further processes, or
+    // that names the handler's file, can run the handler after all.
     return sources.language() == Language.PYTHON
         && !STARTS_MORE.matcher(runner.words()).find()
         && !names(command(runner).toList(), handler.entryFile())
@@ -238,6 +256,7 @@ final class Roles {
     String file = handler.entryFile();
     return handler.kind() == Handler.TriggerKind.MESSAGE
         && startsWebServer(runner)
+        // Web frameworks load files such as urls.py and wsgi.py by name, without an import.
         && !Libraries.words().matches("loaded-files", RepositoryPath.name(file))
         && !sources.isImported(file);
   }
@@ -291,7 +310,7 @@ final class Roles {
         commands(runner).stream()
             // The first command is the container's own, which was judged above.
             .skip(1)
-            .map(it -> role("", " " + String.join(" ", it)))
+            .map(it -> role(/* name= */ "", " " + String.join(" ", it)))
             .filter(it -> it != Role.TOOL)
             .distinct()
             .toList();

@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 /**
  * A component that runs an application in one deployment.
  *
- * @param name as claims name it
+ * @param name the component's name in the reported evidence
+ * @param sources the deployments and environments under which evidence about it is reported
+ * @param unit its container or workload; empty if no deployment is known
  * @param group the units that are deployed with it; empty if no deployment is known
  * @param isOnlyByImage whether only the name of an image that is built elsewhere ties it to the
  *     code
@@ -42,7 +44,10 @@ record Runner(
       Set<String> images = builtImages(owner, repository, catalog);
       for (UnitGroup group : UnitGroups.of(repository, catalog)) {
         group.servers().stream()
+            // Stores and brokers do not run the application's code.
             .filter(unit -> !unit.product().isStateful())
+            // A unit also counts if it pulls an image that another deployment builds from this
+            // code.
             .filter(
                 unit ->
                     runs(unit, owner, repository, catalog)
@@ -65,7 +70,7 @@ record Runner(
                       List.of(owner.source()),
                       Optional.empty(),
                       Optional.empty(),
-                      false))
+                      /* isOnlyByImage= */ false))
               : deployed);
     }
     Set<List<Object>> distinctKeys = new HashSet<>();
@@ -85,6 +90,10 @@ record Runner(
         .collect(Collectors.toSet());
   }
 
+  /**
+   * Whether a unit is the owner by its name or an alias, or pulls an image whose name identifies
+   * the owner's module.
+   */
   private static boolean runs(
       DeployedUnit unit,
       ApplicationFolders.Owner owner,
@@ -122,6 +131,7 @@ record Runner(
                 Arguments.fold(name),
                 // References such as $HOST, ${HOST} and $(HOST) become unknown parts.
                 Optional.of(value.replaceAll("\\$(\\{[^}]*}|\\([^)]*\\)|\\w*)", Texts.GAP))));
+    // Without a deployed unit, no variables are set, so the empty list is complete.
     return new Texts(variables, unit.map(it -> it.variables().isComplete()).orElse(true));
   }
 

@@ -42,7 +42,14 @@ final class SettingsFiles {
 
   private SettingsFiles() {}
 
-  /** Adds the settings of an application's files to the variables of its deployment. */
+  /**
+   * Adds the settings of an application's files to the variables of its deployment. Go programs
+   * read files such as {@code config.yaml} and {@code .env}, .NET reads {@code appsettings.json},
+   * and the others only {@code .env}. In all maps here, the key is a name without case and
+   * separators, and an empty value is unknown.
+   *
+   * @param texts the deployment's environment variables
+   */
   static Texts addTo(Texts texts, Application application, ParsedRepository repository) {
     if (application.language() == Language.GO) {
       Map<String, Optional<String>> settings =
@@ -84,6 +91,7 @@ final class SettingsFiles {
                 settings.put(
                     Arguments.fold(variable.getKey()),
                     Optional.of(variable.getValue().written())
+                        // A value that refers to another variable is unknown.
                         .filter(value -> !value.contains("$"))));
     return settings;
   }
@@ -105,6 +113,7 @@ final class SettingsFiles {
             RawSettingParser.ofFile(file.name(), text, SourceLocation.startOf(file.path()))) {
           settings.merge(
               Arguments.fold(setting.key()),
+              // A value with a placeholder is unknown.
               Optional.of(setting.value()).filter(it -> !it.contains("${")),
               (first, second) -> first.equals(second) ? first : Optional.empty());
         }
@@ -113,6 +122,10 @@ final class SettingsFiles {
     return settings;
   }
 
+  /**
+   * Whether a file lies in or above a folder of the application's code; an empty folder is the
+   * repository's root.
+   */
   private static boolean belongsTo(Application application, SourceFile file) {
     String folder = SETTINGS_FOLDER.matcher(file.folder()).replaceFirst("");
     return folder.isEmpty()
