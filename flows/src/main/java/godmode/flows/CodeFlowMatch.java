@@ -118,7 +118,10 @@ public final class CodeFlowMatch {
     List<CodeFlowMatch> reportedFlows = new ArrayList<>();
     Map<List<?>, List<CodeFlowMatch>> flowsByCause = new LinkedHashMap<>();
     for (CodeFlowMatch flow : flows) {
+      // A flow without a type comes from configuration and always applies.
       if (flow.type.isEmpty() || flow.mayServe(flow.type.get(), repository)) {
+        // This is present if the application itself does not use the class, but only tests, for
+        // example.
         Optional<OnlyUser> onlyUser = flow.type.flatMap(UnusedClasses.of(repository)::onlyUser);
         onlyUser.ifPresent(
             user -> flow.fact(Attributes.ONLY_USED_BY, user, flow.type.orElseThrow().at()));
@@ -151,17 +154,19 @@ public final class CodeFlowMatch {
    * constructor may do so if any method of its type does.
    */
   private boolean mayServe(JavaType flowType, ParsedRepository repository) {
+    // A tool is a program beside the services that handles no requests.
     if (ServiceModuleClassifier.of(repository).isTool(folder)) {
       return false;
     }
     // The syntax tree gives constructors the name "new".
     List<TracedMethod> methods =
         TracedMethod.in(repository, flowType)
-            .filter(it -> !it.method().name().equals("new"))
+            .filter(traced -> !traced.method().name().equals("new"))
             .toList();
     List<TracedMethod> methodsWithFlowName =
-        methods.stream().filter(it -> it.name().equals(name)).toList();
+        methods.stream().filter(traced -> traced.name().equals(name)).toList();
     List<TracedMethod> startMethods = methodsWithFlowName.isEmpty() ? methods : methodsWithFlowName;
+    // A type without methods gives no evidence, so its flow is kept.
     return startMethods.isEmpty() || startMethods.stream().anyMatch(EntryPointFinder::mayServe);
   }
 
@@ -171,6 +176,7 @@ public final class CodeFlowMatch {
   void report(ParsedRepository repository, EvidenceSink sink, String detector) {
     String owner = Module.id(ModuleTypes.of(repository).owner(folder));
     List<CodeFlowStep> shownSteps = steps.stream().distinct().limit(MAX_STEPS).toList();
+    // Code is the same in all deployment environments, so the evidence names none (DEFAULT).
     sink.of(detector, new Evidence.Source(owner, SourceFileKind.APPLICATION, Environment.DEFAULT))
         .inferred(new Claim.FlowSeen(name, kind, owner, shownSteps, facts), shownSteps.get(0).at());
   }

@@ -85,7 +85,8 @@ public final class ScheduledTasks {
     for (AstNode argument : call.arguments()) {
       Optional<JavaType> task = method.typeOf(argument).flatMap(method.program()::resolve);
       task.ifPresent(
-          taskType -> tasks.addAll(method.program().methods(taskType, "run", /* arguments= */ 0)));
+          taskType ->
+              tasks.addAll(method.program().methods(taskType, "run", /* argumentCount= */ 0)));
     }
     scheduledMethods.addAll(tasks);
     registrations.add(registration);

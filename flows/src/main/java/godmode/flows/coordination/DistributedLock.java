@@ -38,6 +38,7 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
   /** The lock that a call acquires. */
   static Optional<DistributedLock> of(TracedMethod method, CallSite callSite) {
     AstNode call = callSite.call();
+    // The call sets a Redis key if it is absent, which serves as a lock.
     if (RedisLockKeys.takes(method, callSite)) {
       return Optional.of(
           new DistributedLock(
@@ -49,7 +50,7 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
                       ? LockExpiry.NEVER
                       : LockExpiry.FIXED_TIME)));
     }
-    // A method that creates a lock for others does not acquire it.
+    // Creating a Redlock counts as acquiring it, unless the method returns it for others to use.
     if (call.is(Kind.NEW)
         && call.type().equals("RedissonRedLock")
         && !callSite.statement().is(Kind.RETURN)) {
@@ -78,6 +79,8 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
     }
     String name =
         receiverType.simple().equals("LockProvider") ? "a ShedLock lock" : receiverType.simple();
+    // The YAML file lists lock types by full name, and by simple name ("named") if they need no
+    // import.
     return receiverType.fullNames().stream()
         .flatMap(fullName -> Stream.ofNullable(WORDS.table("types").get(fullName)))
         .findFirst()
@@ -133,7 +136,8 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
     AstNode call = taken.call();
     List<AstNode> arguments = call.arguments();
     int argumentCount = arguments.size();
-    // The arguments of a method of the repository have no known meaning.
+    // A lease time needs at least two arguments. A call with targets runs a method of the
+    // repository, whose arguments have no known meaning.
     if (!expires(LockExpiry.FIXED_TIME) || argumentCount < 2 || !taken.targets().isEmpty()) {
       return Optional.empty();
     }
@@ -183,12 +187,14 @@ record DistributedLock(TracedMethod in, CallSite taken, String name, Optional<Lo
   boolean isMarker() {
     AstNode call = taken.call();
     // Redisson's tryLock(0, leaseTime, unit) does not wait, like a Redis key that is set if absent.
+    // Part 1 of a call is its first argument.
     boolean expiresAndNeverWaits =
         (name.equals(KEY) && expires(LockExpiry.FIXED_TIME))
             || (call.calls("tryLock", 3) && call.part(1).text().startsWith("0"));
     if (!expiresAndNeverWaits || mayRelease(in.type())) {
       return false;
     }
+    // For a boolean method, the callers must be known, and none of them may release the lock.
     return !in.method().result().equalsIgnoreCase("boolean")
         || (!in.callers().isEmpty()
             && in.callers().stream().noneMatch(caller -> mayRelease(caller.type())));

@@ -93,7 +93,7 @@ record CallTargets(ExpressionTypes types, AstNode body) {
       for (TypeReference supertype : taskType.map(program()::supertypeRefs).orElse(List.of())) {
         String runMethodName = WORDS.table("tasks").get(supertype.simple());
         if (runMethodName != null) {
-          return program().methods(taskType.get(), runMethodName, /* arguments= */ 0);
+          return program().methods(taskType.get(), runMethodName, /* argumentCount= */ 0);
         }
       }
     }

@@ -24,13 +24,17 @@ public final class InactiveAnnotations {
   private final ParsedRepository repository;
   private final Modules modules;
 
-  /** The folders that contain each enabling annotation or other switch. */
+  /**
+   * The module folders that contain each switch: an annotation such as {@code @EnableAsync}, or a
+   * method that creates a transaction manager.
+   */
   private final Map<String, Set<String>> foldersBySwitch = new HashMap<>();
 
   InactiveAnnotations(ParsedRepository repository, List<JavaType> types) {
     this.repository = repository;
     this.modules = Modules.of(repository);
     for (ApplicationAnnotation use : repository.of(ApplicationAnnotation.class)) {
+      // All Feign annotations, such as @EnableFeignClients, count as one switch.
       add(use.name().contains(FEIGN) ? FEIGN : use.name(), use.folder());
     }
     for (JavaType type : types) {
@@ -54,7 +58,10 @@ public final class InactiveAnnotations {
     foldersBySwitch.computeIfAbsent(name, unused -> new HashSet<>()).add(folder);
   }
 
-  /** Whether another thread runs a method. The annotation of other frameworks works by itself. */
+  /**
+   * Whether another thread runs a method. Spring's {@code @Async} must be enabled, by an annotation
+   * or by a dependency such as Spring Modulith. That of other frameworks always works.
+   */
   public boolean runsAsync(JavaType type, JavaType.Method method) {
     return method.has("Async")
         && (!(type.imports(SPRING_SCHEDULING + ".Async")
@@ -73,27 +80,33 @@ public final class InactiveAnnotations {
         || !annotationImport.matches("net\\.javacrumbs\\.shedlock\\.(spring|core)\\..*");
   }
 
-  /** Whether no container instantiates a class, so that it never receives events. */
-  boolean hasDisabledListeners(JavaType listening) {
-    return UnusedClasses.of(repository).onlyUser(listening).isPresent();
+  /** Whether the application itself never uses a class, so that it never receives events. */
+  boolean hasDisabledListeners(JavaType listenerType) {
+    return UnusedClasses.of(repository).onlyUser(listenerType).isPresent();
   }
 
-  /** Whether the scheduled methods of a type run. Only Spring's scheduler must be enabled. */
+  /**
+   * Whether the scheduled methods of a type run. Only Spring's scheduler must be enabled, by an
+   * annotation or by a dependency that does so, such as Spring Session ("clocks").
+   */
   public boolean schedules(JavaType type) {
     return !type.imports().containsValue(SPRING_SCHEDULING + ".Scheduled")
         || isEnabled(SCHEDULING, type)
         || hasDependency(type, "clocks");
   }
 
-  /** Whether Feign makes clients of the interfaces of a module. */
+  /**
+   * Whether Feign makes clients of the interfaces of a module. Only Spring Cloud's annotation must
+   * be enabled.
+   */
   public boolean makesClients(JavaType type) {
     return !type.imports().getOrDefault("FeignClient", "").startsWith("org.springframework.cloud.")
         || isEnabled(FEIGN, type);
   }
 
   /**
-   * Whether {@code @Transactional} opens a transaction. With only MongoDB it does not, unless a
-   * transaction manager is defined.
+   * Whether {@code @Transactional} opens a transaction. With MongoDB it does not, unless another
+   * dependency, such as JPA, supplies a transaction manager or the code defines one.
    */
   public boolean opensTransactions(JavaType type) {
     return !hasDependency(type, "mongo")
@@ -106,10 +119,11 @@ public final class InactiveAnnotations {
     return isEnabled("EnableRetry", type) || isEnabled("EnableResilientMethods", type);
   }
 
-  private boolean hasDependency(JavaType type, String nameGroup) {
+  /** Whether the type's module has a dependency that {@code usage.yaml} lists under a key. */
+  private boolean hasDependency(JavaType type, String listKey) {
     return modules
         .in(type.folder())
-        .filter(module -> module.dependsOn(UnusedClasses.WORDS.pattern(nameGroup)))
+        .filter(module -> module.dependsOn(UnusedClasses.WORDS.pattern(listKey)))
         .isPresent();
   }
 

@@ -11,7 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides in which thread a lambda or a method reference runs that is passed to a call. */
+/**
+ * Decides in which thread a lambda or a method reference runs that is passed to a call.
+ *
+ * @param types resolves the types of expressions in the method that contains the call
+ * @param body the body of that method
+ */
 record LambdaThreadResolver(ExpressionTypes types, AstNode body) {
   /** How many methods may pass a function on before one runs it. */
   private static final int MAX_FORWARDS = 3;
@@ -23,7 +28,10 @@ record LambdaThreadResolver(ExpressionTypes types, AstNode body) {
     UNKNOWN
   }
 
-  /** Whether a call submits a task to a library's thread pool. */
+  /**
+   * Whether a call submits a task to a library's thread pool. If the repository declares the method
+   * itself, its body decides instead.
+   */
   boolean isPool(Optional<TypeReference> receiver, AstNode call) {
     return call.calls(WORDS.all("submitting"))
         && WORDS.matches("pools", receiver.map(TypeReference::simple).orElse(""))
@@ -51,6 +59,8 @@ record LambdaThreadResolver(ExpressionTypes types, AstNode body) {
     List<Declared<JavaType.Method>> targets =
         receiver.map(type -> new CallTargets(types, body).of(call, type)).orElse(List.of());
     if (targets.isEmpty()) {
+      // The body of a library method is unknown, so its name decides: forEach runs a function at
+      // once, but runAsync, despite its prefix, does not.
       boolean runsInline =
           WORDS.matches("inline", call.text()) && !WORDS.matches("deferred", call.text());
       return runsInline ? ExecutionMode.IN_CALLER : ExecutionMode.UNKNOWN;
@@ -83,24 +93,26 @@ record LambdaThreadResolver(ExpressionTypes types, AstNode body) {
   /** A use calls the function or passes it on, perhaps inside another function. */
   private ExecutionMode ofUse(AstNode use, int remainingForwards) {
     ExecutionMode mode = ExecutionMode.UNKNOWN;
-    AstNode function = use;
+    AstNode child = use;
     for (AstNode outer : body.ancestors(use)) {
-      boolean isStillFunction = function.equals(use) || isFunction(function);
-      if (isStillFunction
-          && outer.is(Kind.CALL, Kind.NEW)
-          && outer.arguments().contains(function)) {
-        mode = of(outer, outer.arguments().indexOf(function), remainingForwards);
+      // The walk goes outward from the use. Only the parameter itself, or a lambda around it, can
+      // pass the function on to a call.
+      boolean isStillFunction = child.equals(use) || isFunction(child);
+      if (isStillFunction && outer.is(Kind.CALL, Kind.NEW) && outer.arguments().contains(child)) {
+        mode = of(outer, outer.arguments().indexOf(child), remainingForwards);
         if (mode != ExecutionMode.IN_CALLER) {
           return mode;
         }
-      } else if (function.equals(use) && outer.is(Kind.CALL)) {
+      } else if (child.equals(use) && outer.is(Kind.CALL)) {
+        // The parameter is the receiver, as in task.run().
         mode = ExecutionMode.IN_CALLER;
       }
-      function = outer;
+      child = outer;
     }
     return mode;
   }
 
+  /** Whether a node is a lambda, a method reference or an anonymous class. */
   static boolean isFunction(AstNode node) {
     return node.is(Kind.LAMBDA, Kind.REFERENCE) || (node.is(Kind.NEW) && node.has(Kind.METHOD));
   }

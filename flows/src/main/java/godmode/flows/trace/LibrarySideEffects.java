@@ -24,7 +24,14 @@ final class LibrarySideEffects {
   /** The types that results have. They are not imported where they are used. */
   private static final Set<String> RETURNED_TYPES = new HashSet<>();
 
-  /** A type by its full name, and what its methods do where {@code entry} lists them. */
+  /**
+   * A client type of a library, as {@code effects.yaml} describes it.
+   *
+   * @param type its full name
+   * @param kind the effect of its methods
+   * @param technology what it talks to, such as {@code http} or {@code kafka}
+   * @param entry its YAML entry, which lists the methods that read, write, or do either
+   */
   private record Client(String type, SideEffect.Kind kind, String technology, LibraryNames entry) {
     boolean lists(String key, String value) {
       return entry.any(key).contains(value);
@@ -36,6 +43,7 @@ final class LibrarySideEffects {
     LibraryNames resultTables = LibraryNames.of("results.yaml");
     for (String type : resultTables.tables()) {
       RESULT_TYPES.put(simple(type), resultTables.table(type));
+      // A nested type such as Invocation.Builder is recorded by its outer type.
       resultTables
           .table(type)
           .values()
@@ -71,24 +79,27 @@ final class LibrarySideEffects {
    */
   static Optional<SideEffect> effect(
       TypeReference receiverType, AstNode call, AstNode statement, boolean isResultUsed) {
-    for (Client entry : CLIENTS_BY_SIMPLE_NAME.getOrDefault(receiverType.outer(), List.of())) {
+    for (Client client : CLIENTS_BY_SIMPLE_NAME.getOrDefault(receiverType.outer(), List.of())) {
+      // A type that only occurs as the result of another call needs no import, so its simple name
+      // must do.
       boolean isThisClient =
-          receiverType.fullNames().contains(entry.type())
+          receiverType.fullNames().contains(client.type())
               || (RETURNED_TYPES.contains(receiverType.outer()) && !receiverType.isImported());
-      boolean dependsOnArguments = entry.lists("either", call.text());
+      // For a method such as RestTemplate.exchange, an argument like HttpMethod.POST decides.
+      boolean dependsOnArguments = client.lists("either", call.text());
       boolean writes =
-          entry.lists("writes", call.text())
+          client.lists("writes", call.text())
               || (dependsOnArguments
                   && call.arguments().stream()
                       .anyMatch(argument -> argument.any(LibrarySideEffects::isChanging)));
       // With "if-blocking" the statement must wait for the result, and with "if-unheard" it must
       // ignore it.
       if (isThisClient
-          && (writes || dependsOnArguments || entry.lists("reads", call.text()))
-          && (!entry.lists("if-blocking", "true") || statement.any(LibrarySideEffects::waits))
-          && !(entry.lists("if-unheard", "true") && isResultUsed)) {
+          && (writes || dependsOnArguments || client.lists("reads", call.text()))
+          && (!client.lists("if-blocking", "true") || statement.any(LibrarySideEffects::waits))
+          && !(client.lists("if-unheard", "true") && isResultUsed)) {
         return Optional.of(
-            new SideEffect(entry.kind(), entry.technology(), writes, receiverType.outer()));
+            new SideEffect(client.kind(), client.technology(), writes, receiverType.outer()));
       }
     }
     return Optional.empty();

@@ -43,11 +43,13 @@ record MethodMentions(boolean calls, boolean declares) {
     for (int i = text.indexOf("//", lineStart);
         i >= 0 && i < offset;
         i = text.indexOf("//", i + 1)) {
+      // The slashes in "https://" follow a colon.
       if (i == 0 || text.charAt(i - 1) != ':') {
         return true;
       }
     }
     int commentStart = text.lastIndexOf("/*", offset);
+    // The "/*" in a path pattern such as "/api/*" follows a letter.
     while (commentStart > 0 && !canPrecedeComment(text.charAt(commentStart - 1))) {
       commentStart = text.lastIndexOf("/*", commentStart - 1);
     }

@@ -27,8 +27,8 @@ public final class ModuleTypes {
   }
 
   /**
-   * The types that can inject the beans of a module: those of the modules that include it, and of
-   * its libraries.
+   * The types that share a process with the module in a folder: its own, those of the runnable
+   * modules that include it, and those of its libraries.
    */
   public List<JavaType> together(String folder) {
     return types(folder, Stream.concat(startedWith(folder), libraries(folder)));

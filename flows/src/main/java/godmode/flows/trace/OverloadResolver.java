@@ -8,16 +8,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Resolves overloads with the same number of parameters by the call's arguments. */
+/**
+ * Resolves overloads with the same number of parameters by the call's arguments.
+ *
+ * @param scope resolves the types of expressions in the calling method
+ */
 record OverloadResolver(ExpressionTypes scope) {
-  /** Types that accept no substitute except the other type of their pair. */
+
+  /**
+   * Final JDK types: only a value of the same type, or of its primitive type, can be passed for
+   * them.
+   */
   private static final Set<String> FINAL_TYPES =
       Set.of("String", "UUID", "Long", "Integer", "Boolean");
 
   private static final Map<String, String> BOXED =
       Map.of("long", "Long", "int", "Integer", "boolean", "Boolean");
 
-  /** The candidates whose parameters accept the call's arguments; all of them if none does. */
+  /**
+   * Narrows the targets of a call to the overloads that accept its arguments.
+   *
+   * @param targets the methods that were found by name and number of arguments alone
+   */
   List<Declared<JavaType.Method>> meant(AstNode call, List<Declared<JavaType.Method>> targets) {
     List<JavaType> types = targets.stream().map(Declared::type).distinct().toList();
     List<Declared<JavaType.Method>> overloads =
@@ -30,6 +42,7 @@ record OverloadResolver(ExpressionTypes scope) {
     }
     List<Declared<JavaType.Method>> fitting =
         overloads.stream().filter(overload -> takes(overload, call)).toList();
+    // If the argument types rule out all overloads or none, they do not help to choose.
     // Java's rules for several applicable overloads do not matter here, so take the first.
     return fitting.isEmpty() || fitting.size() == overloads.size() ? targets : fitting;
   }
@@ -67,11 +80,14 @@ record OverloadResolver(ExpressionTypes scope) {
   private boolean isIncompatible(TypeReference argumentType, TypeReference parameterType) {
     String argumentName = BOXED.getOrDefault(argumentType.simple(), argumentType.simple());
     String parameterName = BOXED.getOrDefault(parameterType.simple(), parameterType.simple());
+    // The supertypes of other library types are unknown, so they may be compatible.
     boolean isKnown =
         (FINAL_TYPES.contains(argumentName) || repositoryType(argumentType).isPresent())
             && (FINAL_TYPES.contains(parameterName) || repositoryType(parameterType).isPresent());
     List<TypeReference> argumentSupertypes =
         repositoryType(argumentType).map(scope.program()::supertypeRefs).orElse(List.of());
+    // An array parameter may be varargs, which accepts single values too. An array argument fits no
+    // other parameter.
     return isKnown
         && !parameterType.isArray()
         && (argumentType.isArray()

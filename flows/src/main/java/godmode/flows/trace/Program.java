@@ -28,17 +28,21 @@ public final class Program {
   private final TypeNameResolver nameResolver;
   private final Map<String, List<JavaType>> typesByFolder;
   private final Map<String, List<JavaType>> typesByFile;
+
+  /** The direct subtypes by the simple name of their supertype, which need not be parsed. */
   private final Map<String, List<JavaType>> subtypesBySimpleName = new HashMap<>();
+
   private final Map<JavaType, List<JavaType>> directSubtypes = new HashMap<>();
+
+  /** The simple names of the classes that {@code @Bean} methods instantiate, by module folder. */
   private final Map<String, Set<String>> beanTypesByFolder = new HashMap<>();
+
   private final Map<String, List<Declared<JavaType.Method>>> listenersByFolder = new HashMap<>();
   private final Map<JavaType, List<TypeReference>> supertypeRefs = new ConcurrentHashMap<>();
   private final Map<JavaType, List<JavaType>> supertypes = new ConcurrentHashMap<>();
   private final InactiveAnnotations inactiveAnnotations;
 
-  /**
-   * Which types are mappers of statements, as far as {@link RepositoryInterfaces} has found out.
-   */
+  /** Caches whether a type is a MyBatis mapper. {@link RepositoryInterfaces} fills it. */
   final Map<JavaType, Boolean> mappers = new ConcurrentHashMap<>();
 
   /** A member and the type that declares it. */
@@ -65,6 +69,7 @@ public final class Program {
     for (TypeReference supertype : TypeReference.above(type).toList()) {
       add(subtypesBySimpleName, supertype.simple(), type);
       resolve(supertype)
+          // A class that extends a library class of the same simple name would resolve to itself.
           .filter(resolved -> !resolved.equals(type))
           .ifPresent(resolved -> add(directSubtypes, resolved, type));
     }
@@ -183,17 +188,18 @@ public final class Program {
    * The methods that a call on a type can run: its own or inherited one, and those that its
    * subtypes have or inherit where it has none with a body.
    */
-  public List<Declared<JavaType.Method>> methods(JavaType type, String name, int arguments) {
-    List<Declared<JavaType.Method>> targets = inherited(type, name, arguments);
+  public List<Declared<JavaType.Method>> methods(JavaType type, String name, int argumentCount) {
+    List<Declared<JavaType.Method>> targets = inherited(type, name, argumentCount);
     List<JavaType> descendants = targets.isEmpty() ? subtypes(type) : List.of();
     if (descendants.isEmpty()) {
       return targets;
     }
-    targets = descendants.stream().flatMap(sub -> runnable(sub, name, arguments)).toList();
+    targets =
+        descendants.stream().flatMap(subtype -> runnable(subtype, name, argumentCount)).toList();
     if (targets.isEmpty()) {
       targets =
           descendants.stream()
-              .flatMap(sub -> inherited(sub, name, arguments).stream())
+              .flatMap(subtype -> inherited(subtype, name, argumentCount).stream())
               .distinct()
               .toList();
       // Of several base classes it is not known which one is meant.
@@ -203,9 +209,9 @@ public final class Program {
   }
 
   /** The method with a body that a type declares or inherits, or none. */
-  private List<Declared<JavaType.Method>> inherited(JavaType type, String name, int arguments) {
+  private List<Declared<JavaType.Method>> inherited(JavaType type, String name, int argumentCount) {
     for (JavaType owner : withSupertypes(type)) {
-      for (JavaType.Method method : meant(owner, name, arguments)) {
+      for (JavaType.Method method : meant(owner, name, argumentCount)) {
         if (method.hasBody()) {
           return List.of(new Declared<>(owner, method));
         }
@@ -217,13 +223,13 @@ public final class Program {
   /**
    * The methods that a call can refer to: those with this many parameters, or else varargs methods.
    */
-  static List<JavaType.Method> meant(JavaType type, String name, int arguments) {
-    List<JavaType.Method> matches = type.methods(name, arguments);
+  static List<JavaType.Method> meant(JavaType type, String name, int argumentCount) {
+    List<JavaType.Method> matches = type.methods(name, argumentCount);
     for (JavaType.Method method : matches.isEmpty() ? type.methods() : List.<JavaType.Method>of()) {
       int lastIndex = method.parameters().size() - 1;
       // The parser gives a varargs parameter the type of an array.
       if (lastIndex >= 0
-          && arguments >= lastIndex
+          && argumentCount >= lastIndex
           && method.name().equals(name)
           && method.parameters().get(lastIndex).type().endsWith("[]")) {
         matches.add(method);
@@ -233,16 +239,16 @@ public final class Program {
   }
 
   /** Those of them with a body. */
-  static Stream<Declared<JavaType.Method>> runnable(JavaType type, String name, int arguments) {
-    return meant(type, name, arguments).stream()
+  static Stream<Declared<JavaType.Method>> runnable(JavaType type, String name, int argumentCount) {
+    return meant(type, name, argumentCount).stream()
         .filter(JavaType.Method::hasBody)
         .map(method -> new Declared<>(type, method));
   }
 
   /** Whether a type or one above it declares such a method. */
-  public boolean declares(JavaType type, String name, int arguments) {
+  public boolean declares(JavaType type, String name, int argumentCount) {
     return withSupertypes(type).stream()
-        .anyMatch(owner -> !meant(owner, name, arguments).isEmpty());
+        .anyMatch(owner -> !meant(owner, name, argumentCount).isEmpty());
   }
 
   /**
@@ -250,17 +256,20 @@ public final class Program {
    * declares methods.
    */
   public List<Declared<JavaType.Method>> implementations(
-      TypeReference type, String name, int arguments) {
+      TypeReference type, String name, int argumentCount) {
     List<JavaType> implementers = naming(type);
     // The only implementing class may inherit the method from a base class.
-    return implementers.size() == 1 && implementers.get(0).methods(name, arguments).isEmpty()
-        ? inherited(implementers.get(0), name, arguments)
+    return implementers.size() == 1 && implementers.get(0).methods(name, argumentCount).isEmpty()
+        ? inherited(implementers.get(0), name, argumentCount)
         : implementers.stream()
-            .flatMap(implementer -> runnable(implementer, name, arguments))
+            .flatMap(implementer -> runnable(implementer, name, argumentCount))
             .toList();
   }
 
-  /** The types that implement such an interface. A JDK interface identifies no implementation. */
+  /**
+   * The types that directly extend or implement a type, which need not be parsed. JDK interfaces
+   * such as {@code Runnable} are too general to identify an implementation.
+   */
   public List<JavaType> naming(TypeReference type) {
     return subtypesBySimpleName.getOrDefault(type.simple(), List.of()).stream()
         .filter(

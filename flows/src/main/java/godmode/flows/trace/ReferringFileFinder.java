@@ -56,6 +56,7 @@ final class ReferringFileFinder {
     return filesOfModuleAndUsers.computeIfAbsent(
         folder,
         unused ->
+            // Without a module, any file from the repository root ("") down may refer to the code.
             modules.in(folder).isEmpty()
                 ? below("")
                 : Stream.concat(Stream.of(folder), folders(modules.usersOf(folder)))
@@ -65,12 +66,12 @@ final class ReferringFileFinder {
   }
 
   /**
-   * The same, plus the modules that reach it through a shared dependency, such as an interface
-   * module.
+   * The files of a module, of its libraries, and of all that depend on either. A caller may depend
+   * only on a library that holds the interface.
    */
   List<SourceFile> acquainted(String folder) {
     return Stream.concat(Stream.of(folder), ModuleTypes.of(repository).libraries(folder))
-        .flatMap(part -> around(part).stream())
+        .flatMap(moduleFolder -> around(moduleFolder).stream())
         .distinct()
         .toList();
   }
@@ -88,7 +89,10 @@ final class ReferringFileFinder {
                 .toList());
   }
 
-  /** Whether a module starts, or is a part of one that does and of nothing else. */
+  /**
+   * Whether no code outside the repository uses a module: it is runnable, or it is an unpublished
+   * library of a runnable module.
+   */
   boolean isApplication(String folder) {
     return modules.isStartable(folder)
         || (folders(modules.usersOf(folder)).anyMatch(modules::isStartable)

@@ -23,13 +23,20 @@ public final class RepositoryInterfaces {
             || isMyBatis(program, type));
   }
 
+  /**
+   * Whether a type is a library's base interface, such as {@code JpaRepository} or {@code
+   * BaseMapper}, and not a type of the same name in the analyzed code.
+   */
   private static boolean isOfLibrary(Program program, TypeReference type) {
     String name = type.simple();
     return (WORDS.matches("interfaces", name) || STORES.has("mappers", name))
         && program.resolve(type).isEmpty();
   }
 
-  /** Whether the methods with a body are those that MyBatis Dynamic SQL makes of statements. */
+  /**
+   * Whether a mapper uses MyBatis Dynamic SQL. Its default methods only run statements, so they
+   * count as database access although they have a body.
+   */
   static boolean isWrittenOut(JavaType mapper) {
     return mapper.has("Mapper") && mapper.imports("org.mybatis.dynamic.sql.");
   }
@@ -66,6 +73,9 @@ public final class RepositoryInterfaces {
           && subtypes.stream().anyMatch(subtype -> subtype.has("Mapper"));
     }
     // If the sizes differ only by the type itself, all its supertypes are in the repository.
+    // A Feign client has methods such as "save" and no implementation too, but it sends HTTP
+    // requests. In the comparison of sizes, the 1 is the type itself: every supertype was found in
+    // the repository.
     return (type.supertypes().isEmpty()
             || (type.name().endsWith("Mapper")
                 && withSupertypes.size() == program.supertypeRefs(type).size() + 1))
@@ -89,7 +99,7 @@ public final class RepositoryInterfaces {
         || type.supertypes().stream().anyMatch(supertype -> supertype.endsWith("DaoSupport"));
   }
 
-  /** Whether a type inherits statements from a service class of a library. */
+  /** Whether a type inherits database methods from a service class of MyBatis-Plus. */
   static boolean isService(Program program, JavaType type) {
     return program.supertypeRefs(type).stream()
         .anyMatch(supertype -> isService(program, supertype));
@@ -101,19 +111,22 @@ public final class RepositoryInterfaces {
         && type.fullNames().stream().anyMatch(name -> name.startsWith("com.baomidou.mybatisplus."));
   }
 
-  /** The entity type of a store. */
+  /** The entity type of a repository interface, a mapper or a MyBatis-Plus service. */
   public static Optional<TypeReference> entity(Program program, JavaType type) {
     return program.supertypeRefs(type).stream()
         .flatMap(supertype -> entity(program, supertype).stream())
         .findFirst();
   }
 
-  /** The entity follows the mapper among the type arguments; a repository has it first. */
+  /**
+   * Returns the entity among the type arguments: the last in {@code ServiceImpl<OrderMapper,
+   * Order>}, the first in {@code JpaRepository<Order, Long>}.
+   */
   private static Optional<TypeReference> entity(Program program, TypeReference type) {
-    List<TypeReference> arguments = type.arguments();
-    return arguments.size() > 1 && isStore(program, arguments.get(0))
+    List<TypeReference> argumentCount = type.arguments();
+    return argumentCount.size() > 1 && isStore(program, argumentCount.get(0))
         ? type.element()
-        : arguments.stream().findFirst();
+        : argumentCount.stream().findFirst();
   }
 
   private static boolean isStore(Program program, TypeReference type) {
@@ -130,6 +143,9 @@ public final class RepositoryInterfaces {
 
   /** What a call does on a type that a library declares, or on one that inherits from it. */
   static Optional<SideEffect> effect(Program program, TypeReference receiverType, String method) {
+    // Names such as Repository are common, so the type must also have an entity as type argument
+    // and come from a persistence library. Redis and search repositories ("no-database") do not
+    // count.
     boolean isDatabaseAccess =
         isService(program, receiverType)
             || (isOfLibrary(program, receiverType)
@@ -137,6 +153,7 @@ public final class RepositoryInterfaces {
                 && !receiverType.arguments().isEmpty()
                 && receiverType.fullNames().stream()
                     .anyMatch(name -> WORDS.matches("packages", name)));
+    // Methods such as getBaseMapper and toString run no statement.
     return isDatabaseAccess && !WORDS.matches("no-statement", method)
         ? Optional.of(
             effect(WORDS.matches("writing", method), entity(program, receiverType), "an entity"))
@@ -144,12 +161,13 @@ public final class RepositoryInterfaces {
   }
 
   /** What calling a method of a store does. */
-  static SideEffect effect(Program program, JavaType type, String method, int arguments) {
-    List<JavaType.Method> declared = type.methods(method, arguments);
+  static SideEffect effect(Program program, JavaType type, String method, int argumentCount) {
+    List<JavaType.Method> declared = type.methods(method, argumentCount);
     boolean isMapper =
         isMyBatis(program, type)
             || program.supertypeRefs(type).stream()
                 .anyMatch(supertype -> STORES.has("mappers", supertype.simple()));
+    // A mapper may give a statement any name, such as cancelOrder, so more verbs count for it.
     boolean hasWritingName =
         WORDS.matches("writing", method)
             || (isMapper && WORDS.matches("writing-in-mappers", method));

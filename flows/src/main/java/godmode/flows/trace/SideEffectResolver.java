@@ -13,7 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Determines the direct external effects of the calls in a method body. */
+/**
+ * Determines the direct external effects of the calls in a method body.
+ *
+ * @param types resolves the types of expressions in that method
+ */
 record SideEffectResolver(ExpressionTypes types, AstNode body) {
   private static final LibraryNames CLIENTS = LibraryNames.of("clients.yaml");
   private static final Set<String> CONTROLLERS = Set.of("RestController", "Controller");
@@ -35,12 +39,13 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
       return remote;
     }
     TypeReference receiverType = receiver.get();
+    // Emitting to a Reactor sink publishes a message if a supplier bean forwards the sink.
     if (call.calls(EMITTING) && receiverType.outer().equals("Sinks") && isSupplied()) {
       return Optional.of(new SideEffect(SideEffect.Kind.PUBLISH, "messaging", true, "a supplier"));
     }
-    Optional<JavaType> repositoryType = program.resolve(receiverType);
-    return repositoryType.isPresent()
-        ? declared(repositoryType.get(), call)
+    Optional<JavaType> analyzedType = program.resolve(receiverType);
+    return analyzedType.isPresent()
+        ? declared(analyzedType.get(), call)
         : LibrarySideEffects.effect(receiverType, call, statement, isResultUsed)
             .map(
                 effect ->
@@ -59,32 +64,29 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
   }
 
   /** What a method does that a framework implements for a type of the repository. */
-  private Optional<SideEffect> declared(JavaType repositoryType, AstNode call) {
-    if (!repositoryType.isInterface()) {
+  private Optional<SideEffect> declared(JavaType calledType, AstNode call) {
+    if (!calledType.isInterface()) {
       return Optional.empty();
     }
     int argumentCount = call.arguments().size();
+    // A default method is traced like other code, except in a MyBatis Dynamic SQL mapper, where it
+    // stands for a statement.
     boolean hasOwnBody =
-        repositoryType.methods(call.text(), argumentCount).stream()
-                .anyMatch(JavaType.Method::hasBody)
-            && !RepositoryInterfaces.isWrittenOut(repositoryType);
-    if (!hasOwnBody
-        && CallSiteCollector.isClient(repositoryType)
-        && !isServedHere(repositoryType)) {
+        calledType.methods(call.text(), argumentCount).stream().anyMatch(JavaType.Method::hasBody)
+            && !RepositoryInterfaces.isWrittenOut(calledType);
+    // The client is a declarative HTTP interface, such as a Feign client.
+    if (!hasOwnBody && CallSiteCollector.isClient(calledType) && !isServedHere(calledType)) {
       return Optional.of(
           new SideEffect(
-              SideEffect.Kind.REMOTE_CALL,
-              "http",
-              changes(repositoryType, call),
-              repositoryType.name()));
-    } else if (repositoryType.has(CLIENTS.all("sending"))) {
+              SideEffect.Kind.REMOTE_CALL, "http", changes(calledType, call), calledType.name()));
+    } else if (calledType.has(CLIENTS.all("sending"))) {
+      // An annotation such as @KafkaClient makes the framework send a message for each call.
       return Optional.of(
-          new SideEffect(SideEffect.Kind.PUBLISH, "messaging", true, repositoryType.name()));
+          new SideEffect(SideEffect.Kind.PUBLISH, "messaging", true, calledType.name()));
     }
-    return !hasOwnBody && RepositoryInterfaces.isStore(types.program(), repositoryType)
+    return !hasOwnBody && RepositoryInterfaces.isStore(types.program(), calledType)
         ? Optional.of(
-            RepositoryInterfaces.effect(
-                types.program(), repositoryType, call.text(), argumentCount))
+            RepositoryInterfaces.effect(types.program(), calledType, call.text(), argumentCount))
         : Optional.empty();
   }
 
@@ -94,6 +96,7 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
         .anyMatch(type -> type.folder().equals(types.type().folder()) && type.has(CONTROLLERS));
   }
 
+  /** Whether the HTTP mapping of a called client method shows that it changes state. */
   private boolean changes(JavaType client, AstNode call) {
     return types.program().withSupertypes(client).stream()
         .flatMap(type -> type.methods(call.text(), call.arguments().size()).stream())
@@ -103,7 +106,10 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
                     .anyMatch(use -> HttpMappings.changes(use) || sendsBody(use, method)));
   }
 
-  /** The JDK makes a POST of a request with a body whose mapping names no method. */
+  /**
+   * Whether a request has a body and its mapping names no HTTP method. The JDK's client sends it as
+   * POST, which changes state unless the method's name suggests a query.
+   */
   private static boolean sendsBody(AnnotationUse mapping, JavaType.Method method) {
     return mapping.name().equals("RequestMapping")
         && mapping.first("method").isEmpty()
@@ -147,13 +153,14 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
         : LibrarySideEffects.isChanging(code);
   }
 
-  /** What a type of the repository inherits from a library's. */
-  Optional<SideEffect> inherited(JavaType repositoryType, AstNode call, AstNode statement) {
+  /** The effect of a method that a type of the analyzed code inherits from a library type. */
+  Optional<SideEffect> inherited(JavaType calledType, AstNode call, AstNode statement) {
     Program program = types.program();
-    for (TypeReference supertype : program.supertypeRefs(repositoryType)) {
+    for (TypeReference supertype : program.supertypeRefs(calledType)) {
       Optional<SideEffect> inheritedEffect =
           program.resolve(supertype).isPresent()
               ? Optional.empty()
+              // Whether the result is used is unknown here, so it is assumed (true).
               : LibrarySideEffects.effect(supertype, call, statement, true)
                   .or(() -> RepositoryInterfaces.effect(program, supertype, call.text()));
       if (inheritedEffect.isPresent()) {
@@ -162,7 +169,7 @@ record SideEffectResolver(ExpressionTypes types, AstNode body) {
         return supertype.simple().matches("Panache\\w*Entity(Base)?|Model")
             ? Optional.of(
                 new SideEffect(
-                    effect.kind(), effect.technology(), effect.writes(), repositoryType.name()))
+                    effect.kind(), effect.technology(), effect.writes(), calledType.name()))
             : inheritedEffect;
       }
     }

@@ -39,7 +39,10 @@ public record TracedSideEffect(
     return path.get(index).type().nameOf(path.get(index).member());
   }
 
-  /** Whether the code shows that the method's own thread does it, before the method returns. */
+  /**
+   * Whether the method's own thread causes the effect before the method returns. A call in a task
+   * or a callback rules that out.
+   */
   public boolean isInline() {
     return !async && !anyCallSite(CallSite::mayRunElsewhere);
   }

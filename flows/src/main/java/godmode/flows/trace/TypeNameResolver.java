@@ -42,30 +42,34 @@ final class TypeNameResolver {
 
   private List<JavaType> candidates(TypeReference ref) {
     JavaType scope = ref.scope();
-    String holder = ref.holder();
+    // The qualifier is Outer in Outer.Inner, and empty for a plain name.
+    String qualifier = ref.holder();
     List<JavaType> namesakes = bySimpleName.getOrDefault(ref.simple(), List.of());
+    // A name that is written with its package needs no imports.
     if (namesakes.isEmpty() || !ref.packageName().isEmpty()) {
       return withFullName(namesakes, ref.raw());
-    } else if (ref.simple().equals(scope.name()) && holder.isEmpty()) {
+    } else if (ref.simple().equals(scope.name()) && qualifier.isEmpty()) {
       return List.of(scope);
     } else if (ref.isImported()) {
+      // For Outer.Inner, the import names only Outer.
       return withFullName(
           namesakes,
-          scope.imports().get(ref.outer()) + (holder.isEmpty() ? "" : "." + ref.simple()));
+          scope.imports().get(ref.outer()) + (qualifier.isEmpty() ? "" : "." + ref.simple()));
     }
     List<JavaType> visibleTypes =
         namesakes.stream()
             .filter(type -> isInPackage(type, scope) || isAtHand(type, scope))
             .toList();
     // In Outer.Inner, the inner type may be declared in Outer or in one of its supertypes.
-    if (!holder.isEmpty()) {
-      Set<String> holders = new HashSet<>(Set.of(holder));
-      resolve(new TypeReference(holder, scope))
+    if (!qualifier.isEmpty()) {
+      Set<String> holders = new HashSet<>(Set.of(qualifier));
+      resolve(new TypeReference(qualifier, scope))
           .ifPresent(
               holderType ->
                   supertypeRefs(holderType).forEach(supertype -> holders.add(supertype.simple())));
       return visibleTypes.stream().filter(type -> holders.contains(type.outer())).toList();
     }
+    // A nested type of another file needs an import or inheritance, so it is the last resort.
     List<JavaType> directlyVisible =
         visibleTypes.stream()
             .filter(type -> type.outer().isEmpty() || isAtHand(type, scope))
@@ -103,7 +107,10 @@ final class TypeNameResolver {
         .filter(type -> !isHidden(type, scope));
   }
 
-  /** Whether the module of a file has a type of that name itself, which is not read. */
+  /**
+   * Whether a type of another module is shadowed: the referring module has its own file for that
+   * full name, which was not parsed.
+   */
   private boolean isHidden(JavaType type, JavaType scope) {
     String path = "src/main/java/" + type.fullName().replace('.', '/') + ".java";
     return !type.folder().equals(scope.folder())

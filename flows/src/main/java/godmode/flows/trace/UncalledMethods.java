@@ -68,6 +68,7 @@ public final class UncalledMethods {
 
   private boolean computeIsUncalled(JavaType type, JavaType.Method method) {
     // The words under "run" are methods that a runtime calls, such as main.
+    // A method that the type does not list as its own cannot be judged by the type's file.
     if (UnusedClasses.WORDS.has("run", method.name())
         || !type.methods().contains(method)
         || !tracer.callers(method).isEmpty()
@@ -77,6 +78,8 @@ public final class UncalledMethods {
     String ownSource =
         repository.snapshot().file(type.at().file()).flatMap(SourceFile::text).orElse("");
     MethodMentions ownMentions = MethodMentions.of(method.name(), ownSource);
+    // The tracer may miss calls, so the text is checked too. For a private method, its own file
+    // decides; if the text does not even declare it, nothing is known.
     if (ownMentions.calls() || method.isPrivate()) {
       return !ownMentions.calls() && ownMentions.declares();
     }
@@ -92,10 +95,8 @@ public final class UncalledMethods {
     Set<String> relatedTypeNames = family(type);
     return files.acquainted(type.folder()).stream()
         .filter(file -> !file.path().equals(type.at().file()) && !isTest(file))
-        .filter(
-            file ->
-                !file.name()
-                    .equals(type.name() + ".java")) // a method of the same name refers to itself
+        // A class of the same name in another module calls its own method of that name.
+        .filter(file -> !file.name().equals(type.name() + ".java"))
         .filter(
             file ->
                 !file.path().endsWith(".java")
@@ -118,7 +119,10 @@ public final class UncalledMethods {
         && GETTER.matcher(method.name()).matches();
   }
 
-  /** Whether other code uses another member of a class. */
+  /**
+   * Whether another class, or a main method, calls another method of a class. Constructors, which
+   * are named "new", do not count.
+   */
   private boolean isUsed(JavaType type, JavaType.Method method) {
     return type.methods().stream()
         .filter(other -> !other.equals(method) && !other.name().equals("new"))
@@ -134,7 +138,8 @@ public final class UncalledMethods {
 
   /**
    * Whether no library can call a method. A library calls the methods that implement its
-   * interfaces.
+   * interfaces, so the method must override nothing, or only what a supertype in the repository
+   * declares.
    */
   private boolean isUnknownToLibraries(JavaType type, JavaType.Method method) {
     List<TypeReference> supertypes = program.supertypeRefs(type);
