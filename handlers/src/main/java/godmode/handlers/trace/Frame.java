@@ -6,9 +6,13 @@ import org.jspecify.annotations.Nullable;
 /** One call of a function, or the top level of a file, while it is followed. */
 final class Frame {
   final Scope scope;
+
+  /** The object of the method, which the code calls {@code this} or {@code self}. */
   final Value self;
 
-  /** The nearest function with a name. */
+  /**
+   * The name of the function, or for a lambda of the nearest named one; empty outside functions.
+   */
   final String function;
 
   final ResultUse resultUse;

@@ -11,6 +11,8 @@ import java.util.Set;
 /** Adds the uses of a library that one call stands for: setups, jobs and acknowledgments. */
 final class ImpliedUses {
   private final Tracer tracer;
+
+  /** Where the functions are declared that already have a consumer, so that each gets only one. */
   private final Set<SourceLocation> registeredJobs = new HashSet<>();
 
   ImpliedUses(Tracer tracer) {
@@ -21,16 +23,19 @@ final class ImpliedUses {
   void noteSetups(Use use) {
     Value setupArgument =
         Arguments.ofCall(use.call()).find("setup").map(Binding::value).orElse(Value.UNKNOWN);
+    // A setup is either one object or, as in NestJS's ClientsModule.register([…]), a list of them.
     boolean isList =
         setupArgument instanceof Fields list
             && list.entries().stream().allMatch(Binding::isPositional);
     for (Value setup :
         Values.choices(isList ? ((Fields) setupArgument).element() : setupArgument)) {
+      // A setup that contains a factory function gets its options from that function's result.
       Value options =
           Values.functionsIn(setup).stream()
               .findFirst()
               .map(factory -> tracer.ownCalls.invoke(factory, List.of(), Frame.ResultUse.USED))
               .orElse(setup);
+      // A name that starts with * marks an argument whose entries are further options.
       LibraryObject call =
           use.call()
               .result(
@@ -44,13 +49,18 @@ final class ImpliedUses {
   /** A function that is sent as a job is also the consumer of that job. */
   void registerJob(Use send) {
     LibraryObject call = send.call();
-    for (String name : call.rule().handler()) {
-      Value job = Arguments.ofCall(call).find(name).map(Binding::value).orElse(Value.UNKNOWN);
+    for (String handlerParameter : call.rule().handler()) {
+      Value job =
+          Arguments.ofCall(call).find(handlerParameter).map(Binding::value).orElse(Value.UNKNOWN);
       for (Closure function : Values.functionsIn(job)) {
+        // Code that is followed quietly, only for the values that it sets, must not register
+        // anything.
         if (!tracer.isQuiet() && registeredJobs.add(function.at())) {
           LibraryObject worker =
               call.result(
-                  call.type(), call.rule(), List.of(new Binding(name, function, function.at())));
+                  call.type(),
+                  call.rule(),
+                  List.of(new Binding(handlerParameter, function, function.at())));
           tracer.register(
               new Use(Action.SUBSCRIBE, send.name(), worker, function.name(), function.at()));
         }
@@ -68,6 +78,8 @@ final class ImpliedUses {
             .find("requeue")
             .map(it -> Texts.WITHOUT_DEPLOYMENT.sketch(it.value()));
     List<Step> body = tracer.recorder.record(block);
+    // The block may ask to requeue a failed message; any value but false counts as asking. The
+    // error is then thrown again, with an unknown type.
     List<Step> failureSteps =
         List.of(
             withAction(

@@ -20,6 +20,8 @@ record IncludedRoutes(Tracer tracer, CallSite site) {
    * include("shop.urls")}. The name can also be the first item of a pair.
    */
   private Value inModule(Value routes, CallRule rule) {
+    // The rule names the module's variable that holds the routes, such as urlpatterns. Without one,
+    // the library takes no module names.
     String variable = rule.sets().get("variable");
     if (variable == null) {
       return routes;
@@ -60,6 +62,8 @@ record IncludedRoutes(Tracer tracer, CallSite site) {
     }
     if (routes instanceof Fields fields) {
       for (Binding entry : fields.entries()) {
+        // In tRPC, the key of an entry is a segment of its path. Spread entries have no key of
+        // their own.
         boolean hasKey = !entry.isPositional() && !Arguments.isOptions(entry);
         Binding key = new Binding("", new Value.Text(entry.name()), entry.at());
         mount(entry.value(), hasKey ? below(parent, key) : parent, nestingLeft - 1);
@@ -71,6 +75,7 @@ record IncludedRoutes(Tracer tracer, CallSite site) {
     } else if (routes instanceof LibraryObject object) {
       // A member, such as router.urls, stands for the value that has it.
       object.chain().stream()
+          // The router is the result of the nearest call.
           .filter(it -> it.origin() == LibraryObject.Origin.CALL)
           .findFirst()
           // A router must not be mounted below itself.
@@ -79,6 +84,7 @@ record IncludedRoutes(Tracer tracer, CallSite site) {
     }
   }
 
+  /** A value that stands for the parent with one more prefix in its path. */
   private static LibraryObject below(LibraryObject parent, Binding prefix) {
     return parent.result(parent.type(), CallRule.NONE, List.of(prefix.named("prefix")));
   }

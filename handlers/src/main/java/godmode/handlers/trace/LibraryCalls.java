@@ -36,7 +36,14 @@ final class LibraryCalls {
   private final Tracer tracer;
   private final RuleMatcher matcher;
   private final ImpliedUses implied;
+
+  /**
+   * The libraries that have a function of this name which is distinct: no unrelated code uses its
+   * name.
+   */
   private final Map<String, List<Library>> librariesByDistinctName = new HashMap<>();
+
+  /** The calls that have opened a stream of messages, by their results. */
   private final IdentityHashMap<LibraryObject, Use> streams = new IdentityHashMap<>();
 
   /**
@@ -63,6 +70,7 @@ final class LibraryCalls {
         .toList();
   }
 
+  /** Whether the library has a rule for calling this method on the value. */
   static boolean describes(LibraryObject receiver, String name) {
     return receiver.library().calls().stream()
         .anyMatch(
@@ -78,7 +86,8 @@ final class LibraryCalls {
 
   private static boolean isOn(CallRule rule, LibraryObject receiver) {
     return rule.on().matcher(receiver.type()).matches()
-        // A default import stands for the module itself.
+        // The value of a default import is the module's constant member "default", which stands for
+        // the module itself.
         || (receiver.isConstant()
             && receiver.type().equals(FileTree.DEFAULT)
             && rule.on().matcher(LibraryObject.MODULE).matches());
@@ -100,14 +109,18 @@ final class LibraryCalls {
     if (assignedValue.isPresent()) {
       return assignedValue.get();
     }
+    // A member of a settings object, as in process.env.PORT, reads the environment variable of that
+    // name.
     if (object.rule().does() == Action.SETTING) {
       return new Value.Variable(name, Optional.empty());
     }
     for (CallRule rule : matcher.named(object.library(), name)) {
+      // A rule without parameters also applies to a member that is not called, such as os.environ.
       if (rule.parameters().isEmpty() && isOn(rule, object)) {
         if (rule.does() == Action.SETTING) {
           return object.member(name, rule);
         }
+        // A constant such as Go's time.Second has its amount in the arguments that its rule sets.
         if (rule.does() == Action.DURATION && !rule.sets().isEmpty()) {
           return LibraryValues.compute(object.result(name, rule, List.of()));
         }
@@ -121,6 +134,8 @@ final class LibraryCalls {
     LibraryObject element = source.member("element");
     // An element of a message that was already received is no further message.
     Use stream =
+        // Only the stream itself, which may have been opened with data from a message, still yields
+        // new ones.
         source.isFromMessage && source.rule().does() != Action.STREAM
             ? null
             : source.madeBy(Action.STREAM).map(streams::get).orElse(null);
@@ -132,6 +147,10 @@ final class LibraryCalls {
     return element;
   }
 
+  /**
+   * Records that fields are set on a value. One without a name is stored under *, which marks
+   * further options.
+   */
   void configure(LibraryObject object, List<Binding> fields, SourceLocation at) {
     fields.forEach(it -> tracer.branches.configure(object, it.isPositional() ? it.named("*") : it));
     tracer.noteConfiguring(
@@ -145,6 +164,7 @@ final class LibraryCalls {
 
   /** Calls a value of a library that is itself a function or a class. */
   Value direct(LibraryObject callee, CallSite site) {
+    // Calling a default import, as in express(), calls the module itself.
     boolean isModule = callee.isConstant() && callee.type().equals(FileTree.DEFAULT);
     return call(
         callee.parent().orElse(callee), isModule ? LibraryObject.MODULE : callee.type(), site);
@@ -156,6 +176,8 @@ final class LibraryCalls {
 
   private Value call(LibraryObject receiver, String name, CallSite site) {
     RuleMatcher.Match match = matcher.match(receiver, name, site, it -> isOn(it, receiver));
+    // A method that the library does not describe, called on an object and not on a name of the
+    // library, may belong to another library or extend this one.
     if (!match.rule().isDescribed() && !receiver.isConstant()) {
       site.recordArguments(tracer.recorder);
       Optional<Value> resultOfOtherRule =
@@ -163,7 +185,8 @@ final class LibraryCalls {
       if (resultOfOtherRule.isPresent()) {
         return resultOfOtherRule.get();
       }
-      // Applications keep their own clients in the objects of a web framework.
+      // Applications keep their own clients in the objects of a web framework, which is a library
+      // that starts handlers but talks to no store or service.
       if (receiver.library().target().isEmpty() && receiver.library().startsTracing()) {
         tracer.opaqueCalls.noteUndescribed(site);
       }
@@ -195,6 +218,8 @@ final class LibraryCalls {
     LibraryObject call =
         tracer.branches.made(
             receiver.result(namesType ? rule.returns() : name, rule, match.arguments()));
+    // A library that talks to no store or service only converts a message that it gets, as a JSON
+    // parser does.
     call.isFromMessage |=
         rule.does() == Action.RECEIVE
             || (receiver.library().target().isEmpty() && site.getsMessage());
@@ -240,6 +265,7 @@ final class LibraryCalls {
       }
       case SETTING, JOIN, FORMAT, DURATION -> result = LibraryValues.compute(call);
       case TRANSACTION -> {
+        // A decorator gets its function as the argument "handler"; that function does not run here.
         if (!site.functions().isEmpty()
             && site.arguments().stream().noneMatch(it -> it.name().equals("handler"))) {
           within(call, site.frame().function, site.at(), () -> runFunctions(call, site));
@@ -275,6 +301,7 @@ final class LibraryCalls {
           .orElse(Value.UNKNOWN);
     }
     boolean givesData =
+        // These are the calls of a service or a store whose rule declares no type for the result.
         rule.returns().isEmpty()
             && EnumSet.of(Action.CALL, Action.READ, Action.WRITE).contains(rule.does());
     // Data from a store or service is no object of the library.
@@ -293,6 +320,7 @@ final class LibraryCalls {
             .anyMatch(it -> Texts.WITHOUT_DEPLOYMENT.all(it.value()).contains("SIGTERM"));
     List<Step> steps = tracer.recorder.record(() -> runFunctions(use.call(), site));
     isStopping = wasStopping;
+    // This work is started by a handler of SIGTERM, and ends the process.
     if (isStopping && exitCount > exitsBefore) {
       tracer.noteConfiguring(use);
     }
@@ -302,18 +330,26 @@ final class LibraryCalls {
   /** Notes a call that has no effect, but whose arguments may matter to later ones. */
   private Value note(Use use, CallSite site) {
     LibraryObject call = use.call();
+    // The calls worth keeping are described ones and those directly on a name of the library, such
+    // as constructors.
     if (call.rule().isDescribed() || call.parent().filter(LibraryObject::isConstant).isPresent()) {
+      // They matter only if the library's options or limits are looked up later, or if it starts
+      // handlers or sends messages.
       if (!call.library().options().isEmpty()
           || call.library().startsTracing()
           || call.library().hasLimits()) {
         tracer.noteConfiguring(use);
       }
     }
+    // A library that talks to no store or service can only read a message that it gets.
     if (call.library().target().isEmpty()) {
-      tracer.opaqueCalls.noteUse(site, true);
+      tracer.opaqueCalls.noteUse(site, /* isHarmless= */ true);
     }
+    // No function runs here if none is passed, or if this is a decorator, which gets its function
+    // as the argument "handler".
     if (site.functions().isEmpty()
         || site.arguments().stream().anyMatch(it -> it.name().equals("handler"))) {
+      // For an undescribed call, a type argument may tell more about the result.
       return !call.rule().isDescribed()
           ? tracer.types.refine(call, site.type(), site.frame().scope)
           : call;
@@ -337,6 +373,8 @@ final class LibraryCalls {
     boolean hasCallback =
         tracer.language == Language.JAVASCRIPT
             && site.arguments().stream().anyMatch(it -> it.value() instanceof Closure);
+    // A call that can fail because its store or service is down reports that to the callback, so
+    // the callback's test for an error acts as a catch clause.
     if (hasCallback && use.action().needsTarget()) {
       List<Step> body =
           tracer.recorder.record(
@@ -356,9 +394,10 @@ final class LibraryCalls {
           new Invocation(
               List.of(
                   new Guard(body, List.of(new Clause(List.of(), handling, site.at())), List.of())),
-              false));
-      // Nothing waits for an asynchronous call that is discarded, or that only returns a handle for
-      // its outcome.
+              /* isResultUsed= */ false));
+      // Nothing waits for the outcome of an asynchronous call that is discarded, that returns a
+      // Future, or whose Receipt is ignored after the await. Both are handles that the code would
+      // have to wait for separately.
     } else if (rule.isAsync()
         && (site.resultUse() == ResultUse.DISCARDED
             || rule.returns().equals("Future")
@@ -378,12 +417,15 @@ final class LibraryCalls {
           .filter(it -> Values.functionsIn(it.value()).isEmpty())
           .flatMap(
               argument ->
+                  // Python's Thread(target=…, args=(…)) takes them as one tuple.
                   argument.name().equals("args") && argument.value() instanceof Fields list
                       ? list.entries().stream()
                       : Stream.of(argument))
           .filter(Binding::isPositional)
           .forEach(passed::add);
     } else if (passed.isEmpty() && !site.functions().isEmpty()) {
+      // If the rule does not say what the function gets, it is assumed to get some value of the
+      // library. A call that only returns the function's result passes nothing.
       passed.add(
           new Binding(
               "",

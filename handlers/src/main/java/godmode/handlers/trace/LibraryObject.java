@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A value that belongs to a library. It remembers the calls that made it. */
 public final class LibraryObject implements Value {
+
+  /** The type of the value that stands for an imported module. */
   static final String MODULE = "module";
 
   /** Longer chains drop their latest link, so that long builder chains stay bounded. */
@@ -28,12 +30,25 @@ public final class LibraryObject implements Value {
   }
 
   private final Library library;
+
+  /**
+   * The name that rules match it by: that of its member or call, or the type that a rule declares.
+   */
   private final String type;
+
   private final Origin origin;
+
+  /** The value whose member it is, or on which the call that made it was made. */
   private final @Nullable LibraryObject parent;
+
+  /** The number of its ancestors. */
   private final int depth;
+
   private final CallRule rule;
+
+  /** The arguments of the call that made it. */
   private final List<Binding> arguments;
+
   private final List<Binding> configured = new ArrayList<>(0);
   private @Nullable LibraryObject mount;
 
@@ -162,6 +177,7 @@ public final class LibraryObject implements Value {
     return Optional.empty();
   }
 
+  /** Puts this router below another. Only the first such call counts. */
   void mountWith(LibraryObject call) {
     if (mount == null) {
       mount = call;

@@ -47,6 +47,8 @@ final class LibraryValues {
   private static Value setting(LibraryObject call) {
     Arguments arguments = Arguments.ofCall(call);
     Optional<Binding> variable = arguments.find("variable");
+    // Without the name of a variable, as in os.environ, the result is the object that holds all
+    // settings.
     if (variable.isEmpty()) {
       return call;
     }
@@ -54,6 +56,7 @@ final class LibraryValues {
         arguments.find("fallback").or(() -> arguments.find("default")).map(Binding::value);
     return Texts.WITHOUT_DEPLOYMENT
         .exactly(variable.get().value())
+        // Some calls add a prefix, as GetConnectionString adds "ConnectionStrings:".
         .map(call.rule().sets().getOrDefault("prefix", "")::concat)
         .<Value>map(name -> new Value.Variable(name, fallback))
         .orElse(Value.UNKNOWN);
@@ -81,8 +84,10 @@ final class LibraryValues {
     if (parts.size() == 1) {
       return parts.get(0);
     }
+    // No deployment is known here, so a number that an environment variable can change stays
+    // unknown.
     List<Optional<BigDecimal>> numbers =
-        parts.stream().map(new Texts(Map.of(), false)::number).toList();
+        parts.stream().map(new Texts(Map.of(), /* isComplete= */ false)::number).toList();
     return numbers.isEmpty() || numbers.contains(Optional.<BigDecimal>empty())
         ? Value.UNKNOWN
         : new Value.Text(

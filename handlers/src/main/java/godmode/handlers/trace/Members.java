@@ -25,7 +25,10 @@ final class Members {
     this.tracer = tracer;
   }
 
-  /** Whether a variable or a field still waits for the code that sets it. */
+  /**
+   * Whether a variable or a field still waits for the code that sets it: it is null, unknown, or a
+   * library value of which only the declared type is known.
+   */
   static boolean isUnset(Value value) {
     return value.equals(Value.NULL)
         || value.equals(Value.UNKNOWN)
@@ -37,6 +40,7 @@ final class Members {
     // The Name of a type in C# comes from reflection, unless the class has such a field itself.
     if (tracer.language == Language.CSHARP
         && (name.equals("Name") || name.equals("FullName"))
+        // A type that the application does not declare is represented by its name as a text.
         && (object instanceof Value.Text
             || (object instanceof OwnType type && isUnset(ofInstance(type.statics, type, name))))) {
       return Reflection.nameOf(object);
@@ -59,12 +63,15 @@ final class Members {
       return tracer.libraryCalls.member(library, name);
     }
     if (object instanceof Fields fields) {
+      // A spread can add any entry, and an empty literal is probably filled elsewhere.
       boolean mayHaveOtherEntries =
           fields.get(Expression.Argument.SPREAD).isPresent() || fields.entries().isEmpty();
       return fields
           .get(name)
           .map(
               entry ->
+                  // A function in an object literal that has no object yet gets that literal as its
+                  // this.
                   entry instanceof Closure method && method.self instanceof Value.Unknown
                       ? method.on(fields)
                       : entry)
@@ -97,9 +104,15 @@ final class Members {
     return instance != null
         && (instance.fields.containsKey(name)
             || field(instance.type, name).isPresent()
-            || tracer.types.method(instance.type, name, 0).isPresent());
+            || tracer.types.method(instance.type, name, /* argumentCount= */ 0).isPresent());
   }
 
+  /**
+   * Reads a field or a method, and evaluates a field's initializer on first use.
+   *
+   * @param self what the methods and initializers see as {@code this}: the instance, or its type
+   *     for static members
+   */
   private Value ofInstance(Instance instance, Value self, String name) {
     Value stored = instance.fields.getOrDefault(name, instance.type.statics.fields.get(name));
     if (stored != null && !isUnset(stored)) {
@@ -107,7 +120,7 @@ final class Members {
     }
     Optional<Field> field = field(instance.type, name);
     if (stored == null && field.isEmpty()) {
-      Optional<Closure> method = tracer.types.method(instance.type, name, 0);
+      Optional<Closure> method = tracer.types.method(instance.type, name, /* argumentCount= */ 0);
       if (method.isPresent()) {
         return method.get().on(self);
       }
@@ -120,11 +133,14 @@ final class Members {
           name,
           tracer.boundSettings.field(instance, field.get().assign(), field.get().scope(), initial));
     }
-    // A field that is still unset may be assigned by a method that has not run yet.
+    // A field that is still unset may be assigned by a method that has not run yet. The fields of a
+    // received message come from its sender instead.
     if (!instance.isFromMessage && isUnset(instance.fields.getOrDefault(name, Value.UNKNOWN))) {
       tracer.ownCalls.runSetters(name, () -> methodsOf(instance.type, self));
     }
     Value value = instance.fields.getOrDefault(name, Value.UNKNOWN);
+    // A member that the application neither declares nor sets may come from a base class in a
+    // library.
     if (field.isEmpty() && stored == null && value.equals(Value.UNKNOWN)) {
       return inherited(instance, name);
     }
@@ -148,6 +164,7 @@ final class Members {
 
   private Value inherited(Instance instance, String name) {
     return tracer.types.libraryBases(instance.type).stream()
+        // Only the members of a library that talks to a store or service are worth following.
         .filter(it -> !it.library().target().isEmpty())
         .findFirst()
         .map(it -> tracer.libraryCalls.member(it, name))
@@ -165,11 +182,14 @@ final class Members {
                         .filter(it -> it.does() == Action.SETTING)
                         .isPresent());
     // A field of a settings class, as in Pydantic, is read from the environment, with its value as
-    // the default.
+    // the default. A nested object, or a text that is joined from other values, is no single
+    // variable.
     if (isSetting && !(value instanceof Instance) && !(value instanceof Value.Joined)) {
       return new Value.Variable(
           name, value instanceof Value.Unknown ? Optional.empty() : Optional.of(value));
     }
+    // A function in a field acts as a method. For a library value, the declared type may tell more
+    // than the call that made it.
     return value instanceof Closure method
         ? method.on(self)
         : value instanceof LibraryObject
@@ -196,6 +216,8 @@ final class Members {
           field.name(),
           field.value(),
           (previous, assigned) ->
+              // It is not known which assignment ran last, so all values that are set remain
+              // possible.
               isUnset(previous) && !isUnset(assigned)
                   ? assigned
                   : isUnset(assigned) ? previous : Values.merge(previous, assigned));

@@ -57,6 +57,7 @@ final class Names {
     scopesByFile.put(file.path(), scope);
     tracer.recorder.allowForFile();
     Frame frame = Frame.outside(scope, Value.UNKNOWN);
+    // The top level of a file has no function name, and starts at line 1.
     tracer.program("", scope.at(1), () -> tracer.statements.runBody(file.statements(), frame));
     return scope;
   }
@@ -71,6 +72,7 @@ final class Names {
     return functions;
   }
 
+  /** The variables at the top level of all loaded files, which some libraries read as settings. */
   List<Binding> constants() {
     List<Binding> constants = new ArrayList<>();
     for (Scope file : scopesByFile.values()) {
@@ -119,6 +121,8 @@ final class Names {
         name,
         value,
         (earlier, assigned) -> scope == frame.scope ? assigned : Values.merge(earlier, assigned));
+    // A scope without a parent is the top level of a file. Only its own code can be under a
+    // top-level condition.
     if (scope.parent == null) {
       scope.lines.put(name, line);
       if (scope == frame.scope) {
@@ -177,6 +181,7 @@ final class Names {
     return null;
   }
 
+  /** A name that a library provides without an import, such as {@code fetch}. */
   private Value global(String name) {
     for (Library library : usableLibraries) {
       if (library.globals().contains(name)) {
@@ -203,6 +208,8 @@ final class Names {
   Value exported(Value.Module module, String name) {
     for (FileTree file : sources.imported(module.importer().file, module.name(), name)) {
       Scope scope = load(file);
+      // In JavaScript, module.exports = {…} and a default export hold the exported names as
+      // members.
       boolean hasDefault =
           tracer.language == Language.JAVASCRIPT && scope.variables.containsKey(FileTree.DEFAULT);
       Value memberOfDefault =
@@ -226,6 +233,8 @@ final class Names {
     if (tracer.language == Language.PYTHON) {
       String submoduleName = module.name() + (module.name().endsWith(".") ? "" : ".") + name;
       Value submodule = module(submoduleName, module.importer());
+      // The submodule is a known library or a file of the application. In a foreign package, it
+      // cannot be ruled out.
       boolean exists =
           submodule instanceof LibraryObject
               || sources.isOwn(module.importer().file, submoduleName)

@@ -51,6 +51,8 @@ final class OpaqueCalls {
 
   Value call(Value receiver, CallSite site) {
     List<OwnType> implementations =
+        // Only these can be objects of one of the application's classes whose exact class is
+        // unknown.
         receiver instanceof Instance || receiver instanceof Value.Unknown
             ? implementations(receiver, site)
             : List.of();
@@ -74,7 +76,7 @@ final class OpaqueCalls {
         : Optional.empty();
   }
 
-  /** A method of an interface in Go, or an asynchronous one in C#, can do anything. */
+  /** Follows a call whose code was not found, and notes it if it may reach a store or a service. */
   private Value ofUnknownOrigin(Value receiver, CallSite site) {
     Value result = recordUnknownCall(receiver, site);
     // A collaborator, such as a repository or a client, has left a step already.
@@ -82,6 +84,9 @@ final class OpaqueCalls {
       return result;
     }
     noteUnknown(site);
+    // In Go, an object that no code was seen to make stands for an interface, unless it is the data
+    // of a message. In C#, an asynchronous method does input or output, unless it only runs a
+    // function that it is given.
     boolean mayLeaveProcess =
         tracer.language == Language.GO
             ? receiver instanceof Instance instance && instance.isAssumed && !instance.isFromMessage
@@ -92,7 +97,10 @@ final class OpaqueCalls {
     return result;
   }
 
-  /** Code that gets a session or a connection will use it. */
+  /**
+   * Whether a client of a store or a service, such as a session or a connection, is passed. The
+   * called code will use it.
+   */
   private static boolean getsClient(CallSite site) {
     return site.arguments().stream()
         .anyMatch(
@@ -102,6 +110,10 @@ final class OpaqueCalls {
                     && Libraries.words().matches("collaborators", client.type()));
   }
 
+  /**
+   * Whether the names show a call without network access, as on a logger or a mapper, or of {@code
+   * sleep}.
+   */
   private static boolean staysInProcess(CallSite site) {
     return Libraries.words().matches("harmless-objects", site.receiverName())
         || Libraries.words().matches("local-waits", site.name())
@@ -125,6 +137,8 @@ final class OpaqueCalls {
 
   /** Code that is awaited does input or output, so it matters if that code was not followed. */
   void noteAwaited(Expression.Call call, Frame frame) {
+    // The awaited call must be the latest unknown one. If it was given functions, their code is
+    // what it waits for, and was followed.
     if (latestUnknownCall != null
         && latestUnknownCall.frame() == frame
         && latestUnknownCall.name().equals(Parts.lastName(call.callee()))
@@ -158,6 +172,8 @@ final class OpaqueCalls {
 
   /** The application's classes that a call can mean. */
   private List<OwnType> implementations(Value receiver, CallSite site) {
+    // Without a receiver, the call is of a plain function. A common name such as parse or get is
+    // only looked up on a repository, a service or the like.
     if (site.receiverName().isEmpty() || (isHarmless(site) && !isCollaborator(site))) {
       return List.of();
     }
@@ -169,6 +185,8 @@ final class OpaqueCalls {
                       tracer
                           .types
                           .method(type, site.name(), site.arguments().size())
+                          // A running method is skipped, since a wrapper calls another
+                          // implementation and not itself.
                           .filter(method -> !tracer.ownCalls.isRunning(method))
                           .isPresent())
               .toList();
@@ -200,6 +218,8 @@ final class OpaqueCalls {
                     type.methods(site.name()).stream()
                         .anyMatch(
                             method ->
+                                // Extension methods are resolved separately, and a running method
+                                // would only call itself.
                                 !isExtension(method)
                                     && !tracer.ownCalls.isRunning(method)
                                     && accepts(method, site)))
@@ -222,7 +242,9 @@ final class OpaqueCalls {
                 type ->
                     Arguments.fold(type.name).contains(Arguments.fold(hint)) && hint.length() > 1)
             .toList();
-    // A name of several words, such as placeOrder, is unlikely to belong to unrelated code.
+    // A name of several words, such as placeOrder, is unlikely to belong to unrelated code. A
+    // receiver with a declared type is here a Go interface, which any of the candidates may
+    // implement.
     boolean isNameRare = SEVERAL_WORDS.matches(site.name()) || receiver instanceof Instance;
     return similarlyNamed.isEmpty() && isNameRare ? candidates : similarlyNamed;
   }
@@ -274,11 +296,16 @@ final class OpaqueCalls {
     return method.function.decorators().contains(new Expression.Name(FunctionTree.EXTENSION));
   }
 
+  /** Whether the names show a call that only converts, checks or logs its arguments. */
   private static boolean isHarmless(CallSite site) {
     return Libraries.words().matches("harmless-calls", site.name())
         || Libraries.words().matches("harmless-objects", site.receiverName());
   }
 
+  /**
+   * Whether the receiver is named like something that leads to a store or a service, such as a
+   * repository or a client. Names such as {@code configService} are excepted.
+   */
   private static boolean isCollaborator(CallSite site) {
     return Libraries.words().matches("collaborators", site.receiverName())
         && !Libraries.words().matches("local-objects", site.receiverName());
@@ -291,6 +318,7 @@ final class OpaqueCalls {
   private Value recordUnknownCall(Value receiver, CallSite site) {
     List<Closure> functions = site.functions();
     boolean getsMessage = site.getsMessage();
+    // A dictionary or a list is only data, whatever its variable is called.
     if (isCollaborator(site) && !(receiver instanceof Fields)) {
       tracer.recorder.add(
           new Opaque(Doubt.MAY_USE_ANYTHING, site.name(), site.frame().function, site.at()));
@@ -298,6 +326,8 @@ final class OpaqueCalls {
       // An object that inherits the method from a library may store itself.
       tracer.recorder.add(new Opaque(Doubt.WORKS_ON_MESSAGE, site.frame().function, site.at()));
     } else if (functions.isEmpty()) {
+      // If functions are passed, their code is followed below and shows what happens to the
+      // message.
       noteUse(site, isHarmless(site));
     }
     Value element =
@@ -333,6 +363,7 @@ final class OpaqueCalls {
             .forEach(it -> ((Instance) it).isFromMessage = true);
       }
     }
+    // The functions next(err), reject(err) and callback(err) report an error, unless they get null.
     boolean passesError =
         Libraries.words().matches("refusals", site.name())
             && !site.arguments().isEmpty()
@@ -366,6 +397,7 @@ final class OpaqueCalls {
     String name =
         value instanceof Value.Text text
             ? text.text()
+            // A library's constant, such as http.StatusBadGateway, is judged by its name.
             : value instanceof LibraryObject object && object.isConstant() ? object.type() : "";
     // A long text is a message and no status, so it is not matched.
     return !name.isEmpty()

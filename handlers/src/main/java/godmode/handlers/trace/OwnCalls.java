@@ -35,19 +35,38 @@ final class OwnCalls {
   private final Tracer tracer;
   private final IdentityHashMap<List<Statement>, History> historiesByBody = new IdentityHashMap<>();
   private int depth;
+
+  /** The name of the innermost named function that is being followed. */
   private String currentFunction = "";
 
   /** What is known about a function from its earlier calls. */
   private static final class History {
     boolean isRunning;
+
+    /**
+     * Whether it was followed as part of a handler or a program, and not only for the values that
+     * it sets.
+     */
     boolean wasReached;
+
     boolean wasRunAsSetter;
 
     /** Whether any call has left a step, or has returned more than a text. */
     boolean hasMattered;
 
+    /** How many of its calls were costly; this counts only while none has mattered. */
     int idleRuns;
+
+    /**
+     * The latest call in its last run whose code was not found, and that may reach a store or a
+     * service.
+     */
+
+    /** The fields and outer variables that it assigns; null until they are first needed. */
+
+    /** The transaction that surrounds each of its calls, if any. */
     @Nullable SourceLocation unfollowedCall;
+
     @Nullable Set<String> assignedNames;
     @Nullable LibraryObject transaction;
   }
@@ -109,6 +128,7 @@ final class OwnCalls {
 
   Value call(Closure function, CallSite site) {
     List<Binding> arguments = withVariadicList(function, site);
+    // The type argument of a generic call is passed as a further, hidden argument.
     if (site.type().isPresent()) {
       arguments = new ArrayList<>(arguments);
       arguments.add(
@@ -124,6 +144,7 @@ final class OwnCalls {
   private List<Binding> withVariadicList(Closure function, CallSite site) {
     List<Binding> passed = site.arguments();
     int lastIndex = function.function.parameters().size() - 1;
+    // A list is only made if there are more arguments than parameters.
     if (tracer.language != Language.GO || lastIndex < 0 || passed.size() <= lastIndex + 1) {
       return passed;
     }
@@ -148,6 +169,7 @@ final class OwnCalls {
                             || argument.value() instanceof Instance);
     // Recursion is not followed.
     if (history.isRunning || isIdle) {
+      // The skipped call counts as unknown code, and repeats what its last run could not follow.
       if (isIdle) {
         recorder.unknownCall = function.at();
         recorder.unfollowed =
@@ -164,6 +186,7 @@ final class OwnCalls {
     if (earlierResult.isPresent()) {
       return tracer.types.refine(earlierResult.get(), function.function.result(), function.scope);
     }
+    // At the limit of depth or effort, the call is not followed, and so may do anything.
     if (depth >= MAX_CALL_DEPTH || !recorder.enter()) {
       recorder.add(new Opaque(Doubt.MAY_USE_ANYTHING, currentFunction, function.at()));
       return Value.UNKNOWN;
@@ -186,6 +209,7 @@ final class OwnCalls {
     recorder.unfollowed = null;
     List<Step> steps = recorder.record(() -> runBody(function, arguments, frame));
     history.unfollowedCall = recorder.unfollowed;
+    // What the caller had already noted takes precedence over the calls in this function.
     if (unfollowedBefore != null) {
       recorder.unfollowed = unfollowedBefore;
     }
@@ -202,8 +226,9 @@ final class OwnCalls {
       recorder.repeatedCalls().note(function, arguments, recorder.effort() - effortBefore, result);
     }
     history.idleRuns += recorder.effort() - effortBefore > MIN_IDLE_EFFORT ? 1 : 0;
+    // An asynchronous function that nobody awaits runs in the background.
     if (hasSteps && use == ResultUse.DISCARDED && function.function.isAsync()) {
-      recorder.addBackground(List.of(new Invocation(steps, false)));
+      recorder.addBackground(List.of(new Invocation(steps, /* isResultUsed= */ false)));
     } else if (hasSteps) {
       recorder.add(new Invocation(steps, use == ResultUse.USED));
     }
@@ -245,7 +270,8 @@ final class OwnCalls {
       }
       frame.scope.variables.put(
           parameter.name(), tracer.types.refine(value, parameter.type(), frame.scope));
-      // C# infers the type argument from the object that is passed for a parameter of type T.
+      // C# infers the type argument from the object that is passed for a parameter of type T. An
+      // assumed object, which no code was seen to make, does not show its real class.
       if (value instanceof Instance instance
           && !instance.isAssumed
           && parameter

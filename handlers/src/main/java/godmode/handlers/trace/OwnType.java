@@ -38,6 +38,7 @@ public final class OwnType implements Value {
     this.name = name;
   }
 
+  /** Whether it has no methods besides constructors. */
   boolean hasNoMethods() {
     return parts.stream()
         .flatMap(it -> it.tree().methods().stream())

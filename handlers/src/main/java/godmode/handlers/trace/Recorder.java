@@ -40,11 +40,24 @@ final class Recorder {
 
   private List<Step> steps = new ArrayList<>();
   private int runEffort;
+
+  /** How many significant steps the current run has added. */
   private int runSteps;
+
+  /**
+   * The results of the calls that the current run has made, so that equal calls are not followed
+   * again.
+   */
   private RepeatedCalls repeatedCalls = new RepeatedCalls();
+
   private long totalEffort;
+
+  /** The total effort up to which runs are not rationed. */
   private long allowance = ALLOWANCE_MIN;
+
+  /** Whether a run was ended early because the allowance was used up. */
   private boolean hasCutRunShort;
+
   private int depth;
 
   /** How many steps were added that make the function around them worth keeping. */
@@ -66,6 +79,8 @@ final class Recorder {
         catchClauseDepth > 0
             && step instanceof Exit exit
             && (exit.jump() == Jump.THROW || exit.jump() == Jump.END_PROCESS);
+    // Calls of libraries, calls of unknown code and error responses matter; mere control flow does
+    // not.
     if (step instanceof Use || step instanceof Opaque || step instanceof Refusal || failsAgain) {
       significantStepCount++;
       runSteps++;
@@ -110,6 +125,7 @@ final class Recorder {
     catchClauseDepth = 0;
     List<Step> recorded = record(code);
     hasCutRunShort |= exceedsRation();
+    // The code that was cut off may have done anything. It belongs to no particular function.
     if (isSpent()) {
       recorded.add(new Opaque(Doubt.MAY_USE_ANYTHING, "", at));
     }
@@ -134,6 +150,7 @@ final class Recorder {
         && Step.flatten(steps)
             .noneMatch(
                 step ->
+                    // A handler that may use, or does use, a store or a service does not seem idle.
                     (step instanceof Opaque call && call.doubt() == Doubt.MAY_USE_ANYTHING)
                         || (step instanceof Use use && use.action().needsTarget()))) {
       add(new Step.Unfollowed(unknownCall));
@@ -146,7 +163,10 @@ final class Recorder {
         Step.flatten(recorded)
             .anyMatch(it -> it.does(Action.RESPOND) || it.does(Action.ACKNOWLEDGE));
     if (!recorded.isEmpty()) {
-      steps.add(finishesHandler ? new Invocation(recorded, false) : new Background(recorded));
+      steps.add(
+          finishesHandler
+              ? new Invocation(recorded, /* isResultUsed= */ false)
+              : new Background(recorded));
     }
   }
 

@@ -25,11 +25,15 @@ record Reflection(Tracer tracer) {
   Value type(Expression typeExpression, Frame frame) {
     String name = Parts.lastName(typeExpression);
     Scope declaring = frame.scope.declaring(name);
+    // A scope with a parent belongs to a function, where the name is a local variable or a bound
+    // type argument.
     if (declaring != null && declaring.parent != null) {
       return declaring.variables.getOrDefault(name, Value.UNKNOWN);
     }
     Frame topLevelFrame = Frame.outside(frame.scope.top(), Value.UNKNOWN);
     if (isTypeParameter(name)) {
+      // Otherwise, T is what the object's class passes to its generic base, such as Order in
+      // Consumer<Order>.
       return frame.self instanceof Instance instance
           ? argumentOfBase(instance.type).map(it -> type(it, topLevelFrame)).orElse(Value.UNKNOWN)
           : Value.UNKNOWN;
@@ -79,7 +83,7 @@ record Reflection(Tracer tracer) {
         && firstArgument instanceof Value.Text name) {
       // The method of an interface is that of any class which implements it.
       List<OwnType> types =
-          tracer.types.method(type, name.text(), 0).isPresent()
+          tracer.types.method(type, name.text(), /* argumentCount= */ 0).isPresent()
               ? List.of(type)
               : tracer.types.subtypes(type);
       return Optional.of(
@@ -89,17 +93,18 @@ record Reflection(Tracer tracer) {
                       implementation ->
                           tracer
                               .types
-                              .method(implementation, name.text(), 0)
+                              .method(implementation, name.text(), /* argumentCount= */ 0)
                               .map(method -> method.on(implementation))
                               .stream())
                   .<Value>map(tracer.types::bind)
                   .toList()));
     }
+    // The type arguments of a class are not tracked, so the generic type stands for all its forms.
     if (site.name().equals("MakeGenericType") && receiver instanceof OwnType) {
       return Optional.of(receiver);
     }
-    // MethodInfo.Invoke(target, arguments) differs from invoking a delegate; the variable's name
-    // tells which it is.
+    // MethodInfo.Invoke(target, arguments) differs from invoking a delegate. It is recognized by
+    // its two arguments, by a function that belongs to a class, and by the variable's name.
     if (site.name().equals("Invoke")
         && receiver instanceof Closure method
         && arguments.size() == 2
@@ -109,6 +114,7 @@ record Reflection(Tracer tracer) {
       site.recordArguments(tracer.recorder);
       return Optional.of(tracer.ownCalls.call(method, site.withArguments(list.entries())));
     }
+    // The result is the same method, in a scope that binds its type argument.
     if (site.name().equals("MakeGenericMethod") && receiver instanceof Closure method) {
       Scope scope = new Scope(method.scope.file, method.scope);
       scope.variables.put(FunctionTree.TYPE_ARGUMENT, firstArgument);
