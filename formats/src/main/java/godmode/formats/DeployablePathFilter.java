@@ -69,7 +69,8 @@ public final class DeployablePathFilter {
     for (int i = 0; i + 1 < segments.length; i++) {
       String folder = segments[i];
       String parent = i == 0 ? "" : segments[i - 1];
-      // src/test holds test data, but overlays/test and k8s/test are environments.
+      // src/test holds test data, but overlays/test and k8s/test are environments. TestFolders
+      // knows longer names, such as e2e and integration-tests, but not a plain "test".
       boolean isTestFolder =
           !holdsEnvironments(parent)
               && (TestFolders.isIn(folder) || (folder.equals("test") && !isManifestFolder(parent)));
@@ -79,6 +80,7 @@ public final class DeployablePathFilter {
       }
     }
     String name = segments[segments.length - 1];
+    // Hidden files configure tools, and the containers of a CI service are not part of the system.
     return !name.startsWith(".") && BUILD_FILES.stream().noneMatch(name::startsWith);
   }
 

@@ -146,6 +146,12 @@ public final class DirectorySnapshot implements RepositorySnapshot {
     return Optional.empty();
   }
 
+  /**
+   * Finds the listed file that a path leads to through symbolic links.
+   *
+   * @param path the requested path, which begins with the name of its root
+   * @param inRoot the same path without that name
+   */
   private Optional<SourceFile> resolve(Path root, String path, String inRoot) {
     Path requested;
     Path realPath;
@@ -169,7 +175,10 @@ public final class DirectorySnapshot implements RepositorySnapshot {
     return target.map(files::get);
   }
 
-  /** Links are followed only if they end inside the reviewed directories. */
+  /**
+   * The files directly in a folder that the listing leaves out, such as {@code .terraform/modules}.
+   * Links are followed only if they end inside the reviewed directories.
+   */
   @Override
   public List<SourceFile> installedFiles(String folder) {
     try {

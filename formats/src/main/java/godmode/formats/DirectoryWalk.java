@@ -57,6 +57,7 @@ final class DirectoryWalk {
   /** The folders of the current root in which Git tracks files; empty without a Git index. */
   private volatile Optional<Set<String>> trackedFolders = Optional.empty();
 
+  /** The prefix of the listed paths of the current root; empty if there is only one root. */
   private volatile String rootName = "";
 
   DirectoryWalk(List<Path> roots, SkippedFileList skipped) {
@@ -86,12 +87,12 @@ final class DirectoryWalk {
     }
     NavigableMap<String, TextFile> walkedFiles = new TreeMap<>(files);
     links.forEach(
-        (link, real) -> {
-          String target = listedPath.apply(real);
-          if (!Files.isDirectory(real)) {
+        (link, realTarget) -> {
+          String target = listedPath.apply(realTarget);
+          if (!Files.isDirectory(realTarget)) {
             Optional.ofNullable(walkedFiles.get(target))
                 .map(file -> file.linkedAs(link))
-                .or(() -> regularFile(real, link))
+                .or(() -> regularFile(realTarget, link))
                 .ifPresent(this::keep);
             // A link to a folder around itself would repeat the files.
           } else if (!link.startsWith(join(target, "")) && addsFiles(link, target, walkedFiles)) {
@@ -105,10 +106,12 @@ final class DirectoryWalk {
         });
   }
 
-  private Optional<TextFile> regularFile(Path real, String link) {
+  /** The target of a link as a file of its own, for a target that no walk has listed. */
+  private Optional<TextFile> regularFile(Path realTarget, String link) {
     try {
-      if (Files.isRegularFile(real)) {
-        return Optional.of(new TextFile(link, real, Files.size(real), skipped, cacheBudget));
+      if (Files.isRegularFile(realTarget)) {
+        return Optional.of(
+            new TextFile(link, realTarget, Files.size(realTarget), skipped, cacheBudget));
       }
       skip(link, NOT_A_FILE);
     } catch (IOException e) {
@@ -127,6 +130,7 @@ final class DirectoryWalk {
       return false;
     }
     // '0' follows '/', so this range is the content of the folder.
+    // The walk found no files there. If it left the folder out on purpose, the user is told.
     if (walkedFiles.subMap(target + "/", target + "0").isEmpty()) {
       if (Stream.of(target.split("/", -1)).anyMatch(IgnoredFolders::mayBeIgnored)) {
         skip(link, "links to a directory of build output or libraries; review that directory too");
@@ -151,7 +155,7 @@ final class DirectoryWalk {
   void walk(Path root, String name) throws IOException {
     rootName = name;
     trackedFolders = GitIndex.folders(root);
-    for (TextFile file : visit(children(root), name, 1)) {
+    for (TextFile file : visit(children(root), name, /* depth= */ 1)) {
       keep(file);
     }
   }
@@ -208,11 +212,11 @@ final class DirectoryWalk {
 
   private void visitLink(Path link, String listedAs) {
     try {
-      Path real = link.toRealPath();
-      if (roots.stream().noneMatch(real::startsWith)) {
+      Path realTarget = link.toRealPath();
+      if (roots.stream().noneMatch(realTarget::startsWith)) {
         skip(listedAs, LEADS_OUT);
       } else {
-        links.put(listedAs, real);
+        links.put(listedAs, realTarget);
       }
     } catch (IOException e) {
       skip(listedAs, "is a broken symbolic link; remove it or restore its target");

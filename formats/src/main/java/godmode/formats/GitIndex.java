@@ -82,6 +82,7 @@ final class GitIndex {
     // The highest bit says that another byte follows.
     while ((currentByte & 0x80) != 0) {
       currentByte = index.get();
+      // Git's encoding adds one before each shift, so that every number has only one form.
       value = ((value + 1) << 7) | (currentByte & 0x7F);
     }
     return value;

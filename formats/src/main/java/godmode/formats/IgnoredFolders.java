@@ -64,7 +64,7 @@ public final class IgnoredFolders {
    *
    * @param folder where it is on disk
    * @param path relative to the reviewed directory
-   * @param tracked the folders in which git tracks files; empty where nobody knows
+   * @param tracked the folders in which Git tracks files; empty if there is no Git index
    */
   static boolean contains(Path folder, String path, Optional<Set<String>> tracked) {
     String name = folder.getFileName().toString();
@@ -72,10 +72,12 @@ public final class IgnoredFolders {
     if (outputSigns == null) {
       return EVERYWHERE.contains(name);
     }
+    // Below a source folder, "build" or "target" is the name of a package.
     if (("/" + path).contains("/src/")) {
-      return false; // an ordinary name of a package
+      return false;
     }
-    // Copied libraries are committed, too; what a build makes is not.
+    // Build output is not committed, so an untracked folder is output. That test fails for
+    // "vendor", because copied libraries are often committed.
     if (tracked.isPresent() && !name.equals("vendor")) {
       return !tracked.get().contains(path);
     }

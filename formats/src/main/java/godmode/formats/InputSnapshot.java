@@ -27,9 +27,15 @@ public final class InputSnapshot implements RepositorySnapshot {
   private final DirectorySnapshot directories;
   private final Path base;
   private final SkippedFileList skipped = new SkippedFileList();
+
+  /** The files that the user named one by one, and standard input, by path. */
   private final Map<String, SourceFile> explicitFiles = new TreeMap<>();
+
   private final Map<String, SourceFile> valuesFilesByPath = new HashMap<>();
+
+  /** The paths of the Helm values files, in the order in which the user gave them. */
   private final List<String> valuesFiles = new ArrayList<>();
+
   private final List<SourceFile> files;
 
   /**
@@ -74,13 +80,13 @@ public final class InputSnapshot implements RepositorySnapshot {
   }
 
   private SourceFile load(Path file) throws IOException {
-    Path real = directoryOf(file).resolve(file.getFileName());
+    Path realPath = directoryOf(file).resolve(file.getFileName());
     // A pipe, such as that of a process substitution, has no meaningful path.
     String path =
         Files.isRegularFile(file)
             ? directories
-                .listedPath(real)
-                .orElseGet(() -> DirectoryWalk.slashed(base.relativize(real)))
+                .listedPath(realPath)
+                .orElseGet(() -> DirectoryWalk.slashed(base.relativize(realPath)))
             : "pipe-" + file.getFileName();
     try (InputStream in = Files.newInputStream(file)) {
       return TextFile.explicit(path, readBounded(in), skipped);

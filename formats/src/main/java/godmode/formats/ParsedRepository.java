@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parsed units of a snapshot. Each kind is read once, in advance or on first use. Thread-safe.
+ * The parsed units of a snapshot. A unit is what a {@link FormatReader} yields, such as a Compose
+ * project. Each kind is read once, in advance or on first use. Thread-safe.
  */
 public final class ParsedRepository {
   private final ReadTrackingSnapshot snapshot;

@@ -7,7 +7,8 @@ import godmode.core.fact.SourceLocation;
  * Something in a file that a reader could not use.
  *
  * @param what one line: what is wrong and what to do about it; it quotes no value of the file
- * @param isDetail whether it cannot hide a component, so that it does not withhold the verdict
+ * @param isDetail whether the problem is too small to hide a component, so that the review still
+ *     counts as complete
  */
 public record ReadProblem(SourceLocation at, String what, boolean isDetail, ProblemKind kind) {
   /** A problem that needs no special treatment. */
@@ -17,12 +18,12 @@ public record ReadProblem(SourceLocation at, String what, boolean isDetail, Prob
 
   /** A problem of a special kind that may hide a component. */
   public ReadProblem(SourceLocation at, String what, ProblemKind kind) {
-    this(at, what, false, kind);
+    this(at, what, /* isDetail= */ false, kind);
   }
 
   /** A problem that may hide a component. */
   public ReadProblem(SourceLocation at, String what) {
-    this(at, what, false);
+    this(at, what, /* isDetail= */ false);
   }
 
   @Override

@@ -32,10 +32,16 @@ final class TextFile implements SourceFile {
   }
 
   private final String path;
+
+  /** The listed path of the file itself; it differs from {@code path} for a symbolic link. */
   private final String realPath;
+
   private final Content content;
   private final long size;
+
+  /** Whether the user named this file or piped it in. */
   private final boolean explicit;
+
   private final SkippedSink skipped;
   private final AtomicLong cacheBudget;
   private volatile @Nullable String cached;
@@ -68,7 +74,7 @@ final class TextFile implements SourceFile {
         path,
         () -> Files.newInputStream(onDisk, LinkOption.NOFOLLOW_LINKS),
         size,
-        false,
+        /* explicit= */ false,
         skipped,
         cacheBudget);
   }
@@ -80,7 +86,7 @@ final class TextFile implements SourceFile {
         path,
         () -> new ByteArrayInputStream(bytes),
         bytes.length,
-        true,
+        /* explicit= */ true,
         skipped,
         new AtomicLong(bytes.length));
   }
@@ -146,6 +152,7 @@ final class TextFile implements SourceFile {
 
   private Optional<String> decode(byte[] bytes) {
     Optional<String> text = TextDecoder.decode(bytes);
+    // Pictures, fonts and key stores are expected to be binary, so they are skipped silently.
     if (text.isEmpty() && !FileTypes.isBinary(path)) {
       return skip("is binary (a NUL byte near its start) and was skipped; save it as UTF-8 text");
     }

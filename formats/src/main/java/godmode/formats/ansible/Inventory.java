@@ -42,6 +42,12 @@ public final class Inventory {
    */
   public record Hosts(int count, SourceLocation at) {}
 
+  /**
+   * One group of the inventory.
+   *
+   * @param hosts the names of its hosts as written, which may be ranges
+   * @param children the names of the groups that it includes
+   */
   private record Group(SourceLocation at, Set<String> hosts, Set<String> children) {}
 
   private final Map<String, Group> groups = new HashMap<>();
@@ -78,20 +84,20 @@ public final class Inventory {
   }
 
   private void readIni(SourceFile file) {
-    Set<String> currentSection = new HashSet<>();
+    Set<String> namesOfSection = new HashSet<>();
     int lineNumber = 0;
     for (String line : file.text().orElse("").lines().map(String::strip).toList()) {
       lineNumber++;
       Matcher section = SECTION.matcher(line);
       if (section.matches() && ":vars".equals(section.group(2))) {
         // The lines of a section with variables go into a set that is thrown away.
-        currentSection = new HashSet<>();
+        namesOfSection = new HashSet<>();
       } else if (section.matches()) {
         Group group = group(section.group(1), new SourceLocation(file.path(), lineNumber, 1));
-        currentSection = section.group(2) == null ? group.hosts() : group.children();
+        namesOfSection = section.group(2) == null ? group.hosts() : group.children();
       } else if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith(";")) {
         // Variables can follow the name of a host.
-        currentSection.add(line.split("\\s", 2)[0]);
+        namesOfSection.add(line.split("\\s", 2)[0]);
       }
     }
   }
@@ -116,6 +122,7 @@ public final class Inventory {
       group.children().stream().filter(visited::add).forEach(queue::add);
     }
     return Optional.ofNullable(groups.get(name))
+        // The total is unknown if any entry cannot be counted.
         .filter(group -> !hosts.isEmpty() && hosts.stream().allMatch(host -> count(host) > 0))
         .map(group -> new Hosts(hosts.stream().mapToInt(Inventory::count).sum(), group.at()));
   }

@@ -63,6 +63,7 @@ public final class Role {
   public static List<Role> in(List<SourceFile> files) {
     Map<String, Role> roles = new TreeMap<>();
     for (SourceFile file : files) {
+      // The cheap test spares most files the pattern, which never matches an empty text.
       Matcher path = PATH.matcher(file.path().contains("roles/") ? file.path() : "");
       if (path.matches()) {
         Role role =
@@ -114,6 +115,10 @@ public final class Role {
     return arguments(Set.of("include_role", "import_role"), "name");
   }
 
+  /**
+   * The values of the given argument keys in all tasks that use one of the modules, unless a task
+   * removes or stops what it names.
+   */
   private List<ConfigNode> arguments(Set<String> modules, String... keys) {
     List<ConfigNode> values = new ArrayList<>();
     for (ConfigNode task : tasks) {
@@ -126,7 +131,7 @@ public final class Role {
                 .isEmpty()) {
           Stream.of(keys)
               .flatMap(key -> argument(entry.value(), key).stream())
-              .forEach(value -> expand(value, task, 0, values));
+              .forEach(value -> expand(value, task, /* depth= */ 0, values));
         }
       }
     }
@@ -147,8 +152,13 @@ public final class Role {
                     .findFirst());
   }
 
-  private void expand(ConfigNode value, ConfigNode task, int depth, List<ConfigNode> into) {
-    if (depth > DEPTH_MAX || into.size() > NAMES_MAX) {
+  /**
+   * Adds the names that a value stands for, following variables and lists.
+   *
+   * @param depth the number of variables that were followed to reach the value
+   */
+  private void expand(ConfigNode value, ConfigNode task, int depth, List<ConfigNode> names) {
+    if (depth > DEPTH_MAX || names.size() > NAMES_MAX) {
       return;
     }
     Matcher reference = VARIABLE.matcher(value.written());
@@ -161,17 +171,17 @@ public final class Role {
               : task.at("vars")
                   .flatMap(taskVariables -> taskVariables.at(variable))
                   .or(() -> Optional.ofNullable(variables.get(variable)));
-      target.ifPresent(resolved -> expand(resolved, task, depth + 1, into));
+      target.ifPresent(resolved -> expand(resolved, task, depth + 1, names));
     } else if (value.isScalar()) {
       // A variable inside a name is usually a version, as in "postgresql-{{ version }}", so a digit
       // stands in for it.
       for (String part : reference.reset().replaceAll("0").split(",", -1)) {
-        into.add(value.withText(part.strip()));
+        names.add(value.withText(part.strip()));
       }
     } else {
-      value.items().forEach(item -> expand(item, task, depth, into));
+      value.items().forEach(item -> expand(item, task, depth, names));
       // A mapping holds the name under some key, or one name for each distribution.
-      value.entries().forEach(entry -> expand(entry.value(), task, depth, into));
+      value.entries().forEach(entry -> expand(entry.value(), task, depth, names));
     }
   }
 }

@@ -71,6 +71,13 @@ public final class RoleHosts {
     return play.at(key).map(ConfigNode::items).orElse(List.of());
   }
 
+  /**
+   * Records a use of a role.
+   *
+   * @param name the node with the role's name
+   * @param use the list item or task that applies the role
+   * @param group the hosts of the play
+   */
   private void add(ConfigNode name, ConfigNode use, String group) {
     // A role may be given by its path.
     uses.computeIfAbsent(name.written().replaceFirst(".*/", ""), unused -> new ArrayList<>())

@@ -22,7 +22,10 @@ public record MountedPath(SourceLocation reference, String inside) {
   private static final Pattern MOUNTED =
       Pattern.compile("(?s)(.+?)!([1-9]\\d{0,8}):([1-9]\\d{0,8})!(.+)");
 
-  /** The folder for a chart. One that another download refers to stands beside that one. */
+  /**
+   * The folder for a chart that is referred to at a location. If the reference is itself in a
+   * downloaded chart, the folder begins with the repository's reference to that chart.
+   */
   public static String folder(SourceLocation at, String name) {
     SourceLocation repositoryPlace = inRepository(at);
     return repositoryPlace.file()
@@ -50,11 +53,17 @@ public record MountedPath(SourceLocation reference, String inside) {
                     parts.group(4)));
   }
 
-  /** For a place in a download, the user's value that it prints, or else the reference. */
+  /**
+   * Maps a location to one in the repository's own files. For a place in a downloaded chart, that
+   * is the user's value which the template prints there, or else the reference to the chart.
+   */
   public static SourceLocation inRepository(SourceLocation at) {
+    // If a template prints one value from a values file here, this is where that value is written.
     SourceLocation cited = at.cited();
+    boolean isInDownload = of(at.file()).isPresent();
     return of(cited.file())
-        .map(mounted -> of(at.file()).isPresent() ? mounted.reference() : at.withoutOrigins())
-        .orElseGet(() -> of(at.file()).isPresent() ? cited : at);
+        // The cited place is in a download too, so the user cannot edit it.
+        .map(mounted -> isInDownload ? mounted.reference() : at.withoutOrigins())
+        .orElseGet(() -> isInDownload ? cited : at);
   }
 }

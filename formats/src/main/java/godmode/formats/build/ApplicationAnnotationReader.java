@@ -57,6 +57,7 @@ public final class ApplicationAnnotationReader implements FormatReader<Applicati
       Matcher path = SOURCE.matcher(file.path());
       if (EXTENSIONS.stream().anyMatch(file.path()::endsWith) && path.matches()) {
         String folder = Optional.ofNullable(path.group(1)).orElse("");
+        // Project templates, test fixtures and build output are no modules of the system.
         if (!BuildPaths.holdsNoModule(folder)) {
           collect(folder, file.path(), file.text().orElse(""), annotations);
         }
