@@ -33,13 +33,19 @@ final class RegisteredFunctions {
     this.tracer = tracer;
   }
 
+  /**
+   * Traces each handler that a call registers.
+   *
+   * @param registration a library call such as {@code app.get("/orders", list)}
+   * @param entryFile the file whose code led to that call
+   */
   List<Run> follow(Use registration, String entryFile) {
-    List<Value> candidates = candidates(registration.call());
+    List<Value> handlerArguments = candidates(registration.call());
     List<Run> runs = new ArrayList<>();
     // A router may make several routes for one class, as Django REST framework does for a view set.
     if (!registration.call().rule().resources().isEmpty()) {
       ResourceRoutes resources = new ResourceRoutes(tracer, registration);
-      for (Value candidate : candidates) {
+      for (Value candidate : handlerArguments) {
         for (ResourceRoutes.Route route : resources.of(candidate, methods(candidate))) {
           runs.add(
               run(
@@ -59,7 +65,7 @@ final class RegisteredFunctions {
         .methods()
         .ifPresent(
             pattern -> {
-              for (Value candidate : candidates) {
+              for (Value candidate : handlerArguments) {
                 methods(candidate)
                     .forEach(
                         (name, method) -> {
@@ -72,26 +78,30 @@ final class RegisteredFunctions {
                                     registration,
                                     argumentsFromName,
                                     List.of(method),
-                                    false,
+                                    /* runsUnknownCode= */ false,
                                     entryFile));
                           }
                         });
               }
             });
+    // Otherwise the arguments are the functions themselves, which run together as one handler.
     if (runs.isEmpty()) {
       List<Closure> functions =
-          candidates.stream().flatMap(it -> functions(it).stream()).distinct().toList();
-      boolean hasUnknownFunction = candidates.stream().anyMatch(Value.Unknown.class::isInstance);
-      // A known middleware says nothing about the handler behind it.
+          handlerArguments.stream().flatMap(it -> functions(it).stream()).distinct().toList();
+      boolean hasUnknownFunction =
+          handlerArguments.stream().anyMatch(Value.Unknown.class::isInstance);
+      // If middleware from earlier calls counts too, a known function may be only middleware, and
+      // an argument without a known function may be the real handler.
       boolean runsUnknownCode =
           functions.isEmpty()
               || (registration.call().rule().handler().contains(EARLIER_HANDLERS)
-                  && candidates.stream().anyMatch(it -> functions(it).isEmpty()));
+                  && handlerArguments.stream().anyMatch(it -> functions(it).isEmpty()));
       // Mounting an unknown value adds routes of another router, and is no handler itself.
       if (!functions.isEmpty() || (hasUnknownFunction && registration.action() != Action.MOUNT)) {
         runs.add(run(registration, List.of(), functions, runsUnknownCode, entryFile));
       } else if (registration.action() == Action.ROUTE
-          && candidates.stream().anyMatch(RegisteredFunctions::answersByItself)) {
+          && handlerArguments.stream().anyMatch(RegisteredFunctions::answersByItself)) {
+        // The route exists, but has no function name and no steps.
         runs.add(
             new Run(
                 Optional.of(registration), List.of(), "", List.of(), entryFile, registration.at()));
@@ -106,12 +116,14 @@ final class RegisteredFunctions {
    */
   private boolean canServe(Closure method, Use registration) {
     if (tracer.language == Language.CSHARP && registration.action() == Action.ROUTE) {
+      // A gRPC method has the parameter types that the rule lists, such as ServerCallContext.
       return method.function.parameters().stream()
           .flatMap(it -> it.type().stream())
           .map(Parts::lastName)
           .toList()
           .containsAll(registration.call().rule().passes());
     }
+    // Only routes in Go are left to check. gRPC names the type of a stream "…Server".
     return tracer.language != Language.GO
         || registration.action() != Action.ROUTE
         || method.function.parameters().size() > 1
@@ -128,6 +140,8 @@ final class RegisteredFunctions {
   /** The arguments that may hold a function. */
   private static List<Value> candidates(LibraryObject call) {
     List<String> handlerNames = call.rule().handler();
+    // If the rule names no handler argument, any argument but the path and spread options may be
+    // one.
     return handlerNames.isEmpty()
         ? Values.of(
             call.arguments().stream()
@@ -154,6 +168,8 @@ final class RegisteredFunctions {
 
   /** A wrapper of a library, such as a middleware, has the function among its arguments. */
   private static List<Closure> functions(Value value) {
+    // A call that registers or mounts handlers is no wrapper: its functions are traced on their
+    // own.
     return value instanceof LibraryObject wrapper
             && !wrapper.rule().does().registers()
             && wrapper.rule().does() != Action.MOUNT
@@ -163,6 +179,7 @@ final class RegisteredFunctions {
         : Values.functionsIn(value);
   }
 
+  /** The methods of an object literal, or of an application class or its instance, by name. */
   private Map<String, Closure> methods(Value holder) {
     Map<String, Closure> methods = new LinkedHashMap<>();
     for (Value choice : Values.choices(holder)) {
@@ -210,6 +227,8 @@ final class RegisteredFunctions {
   }
 
   private static List<Binding> arguments(Use registration, Closure function) {
+    // If a whole class is registered by its type, the types that the rule passes only select its
+    // methods, and are not arguments by position.
     if (registration.call().rule().handler().contains(RuleMatcher.TYPE_ITSELF)) {
       return List.of();
     }

@@ -17,6 +17,7 @@ final class RepeatedCalls {
   /** Cheaper calls, in evaluated expressions, are simply followed again. */
   private static final int MIN_EFFORT = 120;
 
+  /** The results by function body, and then by the call's scope, receiver and arguments. */
   private final IdentityHashMap<List<Statement>, Map<List<Object>, Value>> resultsByBody =
       new IdentityHashMap<>();
 
@@ -27,6 +28,11 @@ final class RepeatedCalls {
         : Optional.ofNullable(resultsByKey.get(key(function, arguments)));
   }
 
+  /**
+   * Remembers the result of a call if it was costly.
+   *
+   * @param effort the number of expressions that were evaluated for the call
+   */
   void note(Closure function, List<Binding> arguments, long effort, Value result) {
     if (effort >= MIN_EFFORT) {
       resultsByBody
@@ -38,6 +44,7 @@ final class RepeatedCalls {
   private static List<Object> key(Closure function, List<Binding> arguments) {
     List<Object> key = new ArrayList<>(List.of(function.scope, function.self));
     for (Binding argument : arguments) {
+      // An object literal is created anew for each call, so its values are compared instead.
       if (argument.value() instanceof Fields fields) {
         fields.entries().forEach(it -> key.add(keyPart(it.value())));
       } else {

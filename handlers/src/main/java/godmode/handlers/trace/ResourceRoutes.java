@@ -22,6 +22,12 @@ record ResourceRoutes(Tracer tracer, Step.Use registration) {
    */
   record Route(List<Binding> arguments, List<Closure> functions, boolean isInherited) {}
 
+  /**
+   * Returns the routes of a class.
+   *
+   * @param holder the value given to the router; only a class of the application has routes
+   * @param methods the methods of that class by name, including inherited ones
+   */
   List<Route> of(Value holder, Map<String, Closure> methods) {
     if (!(holder instanceof OwnType type)) {
       return List.of();
@@ -29,6 +35,7 @@ record ResourceRoutes(Tracer tracer, Step.Use registration) {
     List<ResourceRule> rules = registration.call().rule().resources();
     List<Route> routes = new ArrayList<>();
     rules.stream()
+        // A rule that names methods describes a standard route, such as "list" or "create".
         .filter(it -> !it.runs().isEmpty())
         .forEach(it -> standard(it, type, methods).ifPresent(routes::add));
     for (Closure method : methods.values()) {
@@ -46,19 +53,20 @@ record ResourceRoutes(Tracer tracer, Step.Use registration) {
     // The first name is the method that serves the route; the others are hooks that the library's
     // version calls.
     boolean isOverridden = methods.containsKey(rule.runs().get(0));
-    boolean isInBase =
+    boolean isInheritedFromLibrary =
         rule.inheritedFrom().stream()
             .anyMatch(
                 basePattern ->
                     tracer.types.libraryBases(type).stream()
                         .anyMatch(it -> basePattern.matcher(it.type()).matches()));
-    if (!isOverridden && !isInBase) {
+    if (!isOverridden && !isInheritedFromLibrary) {
       return Optional.empty();
     }
     List<Closure> functions =
         new ArrayList<>(
             rule.runs().stream()
-                .limit(isInBase ? rule.runs().size() : 1)
+                // The hooks run only if a base class of the library has the method that calls them.
+                .limit(isInheritedFromLibrary ? rule.runs().size() : 1)
                 .flatMap(name -> Stream.ofNullable(methods.get(name)))
                 .toList());
     // A handler is named after its last function.
@@ -72,6 +80,8 @@ record ResourceRoutes(Tracer tracer, Step.Use registration) {
 
   private Optional<Route> decorated(
       ResourceRule rule, Closure method, Arguments decoratorArguments) {
+    // Such a rule lists the arguments that a decorator must have, such as detail=True of @action. A
+    // rule without any describes a standard route.
     boolean matchesDecorator =
         !rule.decorated().isEmpty()
             && rule.decorated().entrySet().stream()
@@ -98,7 +108,7 @@ record ResourceRoutes(Tracer tracer, Step.Use registration) {
                 decoratorArguments.find("methods").orElse(text("method", rule.method())),
                 new Binding(SUBPATH, path, method.at())),
             List.of(method),
-            false));
+            /* isInherited= */ false));
   }
 
   private Binding text(String name, String text) {

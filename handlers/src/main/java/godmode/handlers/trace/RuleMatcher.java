@@ -38,14 +38,18 @@ final class RuleMatcher {
             name,
             key ->
                 library.calls().stream()
+                    // An override rule describes a method of the application that the library
+                    // calls, not a call of the library.
                     .filter(it -> !it.isOverride() && it.name().matcher(name).matches())
                     .toList());
   }
 
+  /** The first allowed rule that fits a call, or {@code CallRule.NONE} if the library has none. */
   Match match(LibraryObject receiver, String name, CallSite site, Predicate<CallRule> isAllowed) {
     for (CallRule rule : named(receiver.library(), name)) {
       if (isAllowed.test(rule)) {
-        List<Binding> arguments = name(rule, name, site);
+        List<Binding> arguments = nameArguments(rule, name, site);
+        // A rule's "when" holds the patterns that the arguments must match.
         if (rule.when().isEmpty() || holds(rule, receiver.result(name, rule, arguments), site)) {
           return new Match(rule, arguments);
         }
@@ -82,21 +86,24 @@ final class RuleMatcher {
         .orElse(argument.name());
   }
 
+  /** The rule's own name of a parameter: {@code queue} for {@code queue=name}. */
   private static String ownName(String parameter) {
     int equalsIndex = parameter.indexOf('=');
     return equalsIndex < 0 ? parameter : parameter.substring(0, equalsIndex);
   }
 
-  private List<Binding> name(CallRule rule, String name, CallSite site) {
+  /** Names the arguments as the rule does, and adds the derived ones that rules can test. */
+  private List<Binding> nameArguments(CallRule rule, String name, CallSite site) {
     List<Binding> namedArguments =
         new ArrayList<>(LibraryCalls.bindings(CallRule.groups(rule.name(), name), site.at()));
     List<Binding> passed = site.arguments();
     int position = 0;
     for (int i = 0; i < passed.size(); i++) {
       Binding argument = passed.get(i);
+      // An argument beyond the rule's parameters stays without a name.
       String parameter = position < rule.parameters().size() ? rule.parameters().get(position) : "";
-      // A parameter that ends in "..." collects the remaining arguments; a payload takes named
-      // ones, too.
+      // A parameter that ends in "..." collects the remaining positional arguments. One that holds
+      // the application's data, such as "body...", collects keyword arguments too.
       if (parameter.endsWith("...")
           && (argument.isPositional()
               || Libraries.words().matches("payloads", parameter.replace("...", "")))) {
@@ -116,6 +123,7 @@ final class RuleMatcher {
           argument.named(ownName(argument.isPositional() ? parameter : keyword(rule, argument))));
       position += argument.isPositional() ? 1 : 0;
     }
+    // The site's type is the first type argument of the call, such as Order in Publish<Order>(…).
     site.type()
         .map(it -> Reflection.nameOf(tracer.reflection.type(it, site.frame())))
         .filter(it -> !(it instanceof Value.Unknown))
@@ -125,6 +133,7 @@ final class RuleMatcher {
           .map(it -> tracer.reflection.type(it, site.frame()))
           .ifPresent(it -> namedArguments.add(new Binding(TYPE_ITSELF, it, site.at())));
     }
+    // A write whose key comes from the message may be idempotent.
     if (rule.does() == Action.WRITE
         && passed.stream().anyMatch(it -> hasKeyFromMessage(it.value()))) {
       namedArguments.add(new Binding("keyFromMessage", new Value.Text("true"), site.at()));
@@ -136,6 +145,7 @@ final class RuleMatcher {
    * Whether the field Id of an object is copied from the message, and so is the same in a repeat.
    */
   private static boolean hasKeyFromMessage(Value value) {
+    // An assumed instance stands for a declared type; no code was seen to copy its fields.
     return value instanceof Instance instance
         && Values.isFromMessage(instance.fields.getOrDefault("Id", Value.UNKNOWN))
         && !instance.isAssumed;

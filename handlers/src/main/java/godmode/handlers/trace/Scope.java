@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** The variables of one call, or of the top level of a file. */
 public final class Scope {
   final FileTree file;
+
+  /** The enclosing scope; null at the top level of a file. */
   final @Nullable Scope parent;
+
   final Map<String, Value> variables = new LinkedHashMap<>();
 
   /** For the top level: the line at which each variable was last set. */

@@ -49,6 +49,9 @@ final class Statements {
   /** Follows a file or a function, whose functions, types and imports can be used at once. */
   void runBody(List<Statement> body, Frame frame) {
     // A function that only sets a field, such as an option in Go, replaces the field's default.
+    // Matches a body of only "object.field = value" whose field holds a literal, and clears that
+    // default so that the two are not merged. Quiet tracing, which only collects values, leaves the
+    // default.
     if (body.size() == 1
         && body.get(0) instanceof Assign setter
         && setter.target() instanceof Expression.Member field
@@ -76,6 +79,7 @@ final class Statements {
   }
 
   private void run(List<Statement> block, Frame frame) {
+    // Entering fails once the limit on depth or effort is reached.
     if (tracer.recorder.enter()) {
       block.forEach(it -> run(it, frame));
       tracer.recorder.leave();
@@ -123,7 +127,7 @@ final class Statements {
   }
 
   private static Closure define(Define define, Frame frame) {
-    Closure function = new Closure(define.function(), frame.scope, frame.self, "");
+    Closure function = new Closure(define.function(), frame.scope, frame.self, /* typeName= */ "");
     frame.scope.variables.put(define.function().name(), function);
     return function;
   }
@@ -135,9 +139,12 @@ final class Statements {
       return;
     }
     Value value = tracer.expressions.evaluate(assign.value(), frame);
+    // A catch clause that assigns a value such as false or "down" passes the failure on to later
+    // code.
     if (tracer.recorder.isInClause() && OpaqueCalls.isFailureFlag(value)) {
       tracer.recorder.add(new Step.Signal());
     }
+    // A lambda takes the name of the variable or field that it is assigned to.
     if (value instanceof Closure lambda && lambda.function.name().isEmpty()) {
       value = tracer.ownCalls.named(lambda, Parts.lastName(assign.target()));
     }
@@ -153,13 +160,13 @@ final class Statements {
               assign.type(),
               frame.scope);
       // A variable of a struct type that Go declares without a value is a new object.
-      boolean isNewStruct =
+      boolean isLocalWithoutValue =
           tracer.language == Language.GO
               && assign.value().equals(Expression.UNKNOWN)
               && frame.scope.parent != null;
       Value assigned =
-          isNewStruct && Values.choices(typed).get(0) instanceof Instance instance
-              ? Types.blank(instance.type, false)
+          isLocalWithoutValue && Values.choices(typed).get(0) instanceof Instance instance
+              ? Types.blank(instance.type, /* isFromMessage= */ false)
               : typed;
       tracer.names.write(name.name(), assigned, assign.declares(), frame, assign.line());
     }
@@ -173,6 +180,7 @@ final class Statements {
 
   /** Follows both branches from the same variables, and merges what they leave. */
   private void decide(If decision, Frame frame) {
+    // The values that the condition tests, such as x in "x != null".
     List<Value> conditionValues = new ArrayList<>();
     test(decision.condition(), frame, conditionValues);
     Map<String, Value> variables = frame.scope.variables;
@@ -191,25 +199,30 @@ final class Statements {
     List<Step> elseSteps = new ArrayList<>(0);
     Branches.Branch elseBranch =
         tracer.branches.follow(() -> elseSteps.addAll(record(decision.otherwise(), frame)));
-    // A guard such as if __name__ == "__main__" holds whenever the file is run.
+    // An opaque condition is a comparison, whose result is unknown even if its operand is true. A
+    // top-level guard such as if __name__ == "__main__" holds whenever the file is run.
     boolean isAlwaysTrue =
         (conditionValues.equals(ONLY_TRUE) && !(decision.condition() instanceof Expression.Opaque))
             || (frame.scope.parent == null && isMainGuard(decision));
+    // Options that a branch sets are certain only if the code after the decision is always reached
+    // through that branch.
     tracer.branches.end(
         thenBranch,
         elseBranch,
         isAlwaysTrue || endsFunction(decision.otherwise()),
         conditionValues);
     tracer.branches.end(elseBranch, thenBranch, endsFunction(decision.then()), conditionValues);
+    // A branch that returns or throws adds nothing to the variables after the decision.
     if (!endsFunction(decision.then())) {
-      boolean otherwiseLeaves = endsFunction(decision.otherwise());
+      boolean elseEndsFunction = endsFunction(decision.otherwise());
       afterThen.forEach(
           (name, value) ->
               variables.merge(
                   name,
                   value,
+                  // An import that is still unresolved is not a value that can be merged.
                   (elseValue, thenValue) ->
-                      otherwiseLeaves || thenValue instanceof Value.Imported
+                      elseEndsFunction || thenValue instanceof Value.Imported
                           ? thenValue
                           : Values.merge(elseValue, thenValue)));
     }
@@ -251,6 +264,7 @@ final class Statements {
         && Libraries.words().matches("errors", names.iterator().next())) {
       return Condition.IS_THERE_AN_ERROR;
     }
+    // Words such as "processed" or "duplicate" show a test for a message that was already handled.
     return names.stream().anyMatch(it -> Libraries.words().matches("repeats", it))
         ? Condition.IS_MESSAGE_REPEATED
         : Condition.OTHER;
@@ -275,6 +289,7 @@ final class Statements {
             frame.scope.variables.merge(
                 name,
                 value,
+                // An import that only the catch clause has resolved keeps its resolved value.
                 (afterCatch, afterSuccess) ->
                     afterSuccess instanceof Value.Imported ? afterCatch : afterSuccess));
     frame.result = resultAfterBody;
@@ -290,6 +305,7 @@ final class Statements {
       frame.scope.variables.put(using.variable(), resource);
     }
     if (resource instanceof LibraryObject object) {
+      // Only a call knows its line; for any other resource, the first line of the file stands in.
       SourceLocation at =
           frame.at(using.resource() instanceof Expression.Call call ? call.line() : 1);
       tracer.libraryCalls.within(object, frame.function, at, () -> run(using.body(), frame));
@@ -317,7 +333,7 @@ final class Statements {
     tracer.recorder.add(
         new Exit(
             isNothing || describesError ? Jump.RETURN_NOTHING : Jump.RETURN_VALUE,
-            "",
+            /* error= */ "",
             frame.at(returnStatement.line())));
   }
 }

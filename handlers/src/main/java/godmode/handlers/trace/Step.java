@@ -63,6 +63,7 @@ public sealed interface Step {
    *
    * @param name the name of the method, if it is called on a collaborator such as a repository;
    *     else empty
+   * @param function the application's function that contains the call
    */
   record Opaque(Doubt doubt, String name, String function, SourceLocation at) implements Step {
     Opaque(Doubt doubt, String function, SourceLocation at) {
@@ -91,7 +92,12 @@ public sealed interface Step {
   /** Code that handles an error sets a flag, for later code to test. */
   record Signal() implements Step {}
 
-  /** Steps whose errors are caught. */
+  /**
+   * Steps whose errors are caught.
+   *
+   * @param clauses the catch clauses
+   * @param cleanup the steps that run in any case, as in {@code finally}
+   */
   record Guard(List<Step> body, List<Clause> clauses, List<Step> cleanup) implements Step {
     @Override
     public List<List<Step>> blocks() {

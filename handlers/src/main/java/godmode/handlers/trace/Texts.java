@@ -86,6 +86,7 @@ public record Texts(
       // Files and fallbacks count only if no unseen variable can override them.
       Optional<String> configured =
           variables.containsKey(key) || !isComplete ? variables.get(key) : files.get(key);
+      // Null means that the variable is not set, and empty that it is set to an unknown value.
       return configured != null
           ? List.of(configured.orElse(GAP))
           : variable
@@ -112,6 +113,7 @@ public record Texts(
               .flatMap(left -> number(product.right()).map(right -> plain(left.multiply(right))))
               .orElse(GAP));
     }
+    // Alternatives and lists, whose entries have no names, both yield the texts of their parts.
     if (value instanceof Value.Either
         || (value instanceof Fields fields
             && !fields.entries().isEmpty()
@@ -124,9 +126,12 @@ public record Texts(
           .limit(MAX_CHOICES)
           .toList();
     }
+    // A library's constant, such as DeliveryMode.Persistent, reads as its last name, which type()
+    // holds.
     if (value instanceof LibraryObject object && object.isConstant()) {
       return List.of(object.type());
     }
+    // Library rules test for the word "function" to tell a callback from other arguments.
     return List.of(value instanceof Closure ? "function" : GAP);
   }
 

@@ -21,13 +21,15 @@ public record Trace(
     List<Binding> constants,
     boolean isComplete,
     boolean callsProcedures) {
+
   /**
    * The steps of one piece of the program.
    *
    * @param registration the call that registers it; empty if the runtime or unknown code starts it
-   * @param arguments what its method's name says, such as the HTTP method
-   * @param name of its function; empty for a lambda or the top of a file
+   * @param arguments the values that follow from its method's name, such as the HTTP method
+   * @param name the name of its function; empty for a lambda or the top of a file
    * @param entryFile the file whose code registers or starts it
+   * @param at the location of the registration, or else of the code that starts
    */
   public record Run(
       Optional<Step.Use> registration,

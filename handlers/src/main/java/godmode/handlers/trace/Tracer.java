@@ -52,11 +52,19 @@ public final class Tracer {
   final Decorators decorators = new Decorators(this);
 
   private final List<Run> runs = new ArrayList<>();
+
+  /** The calls that create or configure a value of a library, such as a client. */
   private final List<Use> configuringCalls = new ArrayList<>();
+
   private final Map<SourceLocation, Integer> callCountsByLine = new HashMap<>();
   private final Deque<Registration> pendingRegistrations = new ArrayDeque<>();
+
+  /** The functions that a command-line library starts after the program has set them up. */
   private final Deque<Closure> pendingCommands = new ArrayDeque<>();
+
   private int registrationCount;
+
+  /** The file whose code has started or registered what is being followed. */
   private String entryFile = "";
 
   /** Whether code is followed only for the values that it sets. */
@@ -65,6 +73,13 @@ public final class Tracer {
   /** The registrations that led to the handler that is being followed. */
   private List<SourceLocation> origins = List.of();
 
+  /**
+   * A handler that waits to be followed.
+   *
+   * @param use the library call that registers it
+   * @param entryFile the file whose code led to that call
+   * @param origins the locations of this registration and of those that led to it
+   */
   private record Registration(Use use, String entryFile, List<SourceLocation> origins) {}
 
   private Tracer(Sources sources) {
@@ -95,6 +110,7 @@ public final class Tracer {
     return tracer.registrationCount > 0
         || tracer.runs.stream()
             .flatMap(it -> Step.flatten(it.steps()))
+            // An action needs a target if it talks to a store, a broker or a service.
             .anyMatch(it -> it instanceof Use use && use.action().needsTarget());
   }
 
@@ -103,6 +119,7 @@ public final class Tracer {
     List<Scope> roots = files.stream().map(names::load).toList();
     List<Closure> functions = roots.stream().flatMap(it -> names.functionsOf(it).stream()).toList();
     functions.stream()
+        // The word list "programs" names the functions that a runtime starts, such as main.
         .filter(it -> Libraries.words().has("programs", it.function.name()))
         .forEach(this::start);
     while (!pendingCommands.isEmpty()) {
@@ -134,6 +151,7 @@ public final class Tracer {
         names.constants(),
         !recorder.isExhausted(),
         sources.importedModules().stream()
+            // The word list "procedures" names RPC libraries with generated clients, such as gRPC.
             .anyMatch(it -> Libraries.words().matches("procedures", it)));
   }
 
@@ -146,7 +164,8 @@ public final class Tracer {
   }
 
   /**
-   * Such a function is called by code of the application that was not found, as through an event.
+   * Whether the first parameter of a C# function has a class of the application. Such a function is
+   * called by code that was not found, as through an event.
    */
   private boolean takesOwnObject(Closure function) {
     return language == Language.CSHARP
@@ -174,6 +193,8 @@ public final class Tracer {
         function.at(),
         () -> {
           Closure bound = types.bind(function);
+          // Creating the object of a method runs its constructor, which may already call the
+          // method.
           if (!ownCalls.wasReached(function)) {
             if (hasUnknownCaller) {
               recorder.add(
@@ -223,6 +244,7 @@ public final class Tracer {
   }
 
   void noteConfiguring(Use use) {
+    // A call without a known action gets the lower limit.
     int maxPerLine = use.action() == Action.NOTHING ? PLAIN_CALLS_PER_LINE_MAX : CALLS_PER_LINE_MAX;
     if (configuringCalls.size() < MAX_CONFIGURING_CALLS
         && callCountsByLine.merge(use.at(), 1, Integer::sum) <= maxPerLine) {

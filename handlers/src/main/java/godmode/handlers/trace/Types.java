@@ -49,6 +49,8 @@ final class Types {
   OwnType declare(TypeTree tree, Scope scope) {
     String path = scope.file.path();
     OwnType type =
+        // A scope without a parent is the top level of a file; a type inside a function is
+        // separate.
         tracer.language == Language.GO && scope.parent == null
             ? goTypesByFolderAndName.computeIfAbsent(
                 path.substring(0, path.lastIndexOf('/') + 1) + tree.name(),
@@ -59,6 +61,7 @@ final class Types {
     return type;
   }
 
+  /** The base types. A type's parts are its declarations, of which a Go type may have several. */
   private List<Value> bases(OwnType type) {
     if (type.bases == null) {
       // The empty list ends the recursion if evaluating a base leads back to this type.
@@ -90,6 +93,7 @@ final class Types {
           isGeneric
               ? List.of(typeArgument((Expression.Call) baseExpression, part.scope()))
               : List.of();
+      // A base that is only a name of the library stands for an object of that class.
       return object.isConstant()
           ? LibraryObject.declared(object.library(), object.type(), arguments)
           : object;
@@ -167,6 +171,7 @@ final class Types {
 
   Value construct(OwnType type, List<Binding> arguments) {
     Optional<Closure> constructor = method(type, FunctionTree.CONSTRUCTOR, arguments.size());
+    // In Go, T(value) converts the value and creates no object.
     if (tracer.language == Language.GO && arguments.size() == 1) {
       return arguments.get(0).value(); // a conversion
     }
@@ -209,6 +214,8 @@ final class Types {
         && !type.name.isEmpty()
         && typesWithTriedConstructor.add(type)) {
       String name = "New" + Character.toUpperCase(type.name.charAt(0)) + type.name.substring(1);
+      // A constructor that is running would recurse. Its result is added only if it has not already
+      // registered an object itself.
       if (tracer.names.read(name, Frame.outside(type.parts.get(0).scope(), Value.UNKNOWN))
               instanceof Closure constructor
           && !tracer.ownCalls.isRunning(constructor)
@@ -219,6 +226,7 @@ final class Types {
       }
     }
     if (type.instances.isEmpty() && construct(type, List.of()) instanceof Instance instance) {
+      // No code was seen to create this object.
       instance.isAssumed = true;
     }
   }
@@ -232,6 +240,7 @@ final class Types {
   Value refine(Value value, Optional<Expression> type, Scope scope) {
     // An unknown value says nothing, and neither does the result of an undescribed call of a
     // library that reaches no component.
+    // An unknown value that wraps functions is kept, because those may be handlers.
     boolean isUninformative =
         value instanceof Value.Unknown unknown
             ? unknown.wrapped().isEmpty()
@@ -248,10 +257,14 @@ final class Types {
                 withoutTypeArguments(type.get()), Frame.outside(scope, Value.UNKNOWN)));
     boolean isFromMessage = Values.isFromMessage(value);
     if (declaredType instanceof OwnType ownType) {
+      // A message is deserialized, so it is not one of the objects that the program has created.
       return isFromMessage ? blank(ownType, true) : anyInstance(ownType);
     }
+    // A value that already belongs to the type's library knows more than the type does.
     if (declaredType instanceof LibraryObject object
         && !(value instanceof LibraryObject actual && actual.library() == object.library())) {
+      // A bare class name without a rule yields an object of which only the type is known;
+      // otherwise the rule and the calls that led to the type are kept.
       LibraryObject typed =
           object.isConstant() && !object.rule().isDescribed()
               ? LibraryObject.declared(object.library(), object.type(), List.of())

@@ -29,7 +29,11 @@ public sealed interface Value
   /** A string, a number, true, false or null. */
   record Text(String text) implements Value {}
 
-  /** An environment variable, which each deployment may set. */
+  /**
+   * An environment variable, which each deployment may set.
+   *
+   * @param fallback the value that the code uses if the variable is not set
+   */
   record Variable(String name, Optional<Value> fallback) implements Value {}
 
   /** Texts that are written one after the other. */

@@ -42,7 +42,7 @@ final class Values {
       Value other = first instanceof Unknown ? second : first;
       return isObject(other) ? other : unknownFrom(List.of(first, second));
     }
-    // A variable that is replaced under a condition is replaced where it is not set.
+    // Code such as "if not url: url = default" gives an environment variable a fallback.
     if (first instanceof Variable && isLiteralOrJoined(second)) {
       return or(first, second);
     }
@@ -67,6 +67,7 @@ final class Values {
               variable.name(),
               Optional.of(variable.fallback().map(it -> or(it, right)).orElse(right)));
     }
+    // An unknown left value may be missing, so the right one is possible too.
     return left instanceof Unknown || isEmpty(left) ? merge(left, right) : left;
   }
 
@@ -118,6 +119,8 @@ final class Values {
     return value instanceof Instance
         || value instanceof Closure
         || value instanceof OwnType
+        // A constant is only a name of the library, such as an enum value, and no object with
+        // calls.
         || (value instanceof LibraryObject object && !object.isConstant());
   }
 

@@ -43,8 +43,8 @@ public sealed interface Expression {
   /**
    * A dictionary, an object literal, a list or a tuple. The elements of a list have no names.
    *
-   * @param base what the fields are set on: the constructor call of a C# initializer, or a call of
-   *     the type of a Go composite literal without arguments
+   * @param base what the fields are set on: the constructor call of a C# initializer, or a call
+   *     without arguments of the type of a Go composite literal
    */
   record Struct(Optional<Expression> base, List<Argument> fields, int line) implements Expression {}
 

@@ -26,6 +26,8 @@ public final class CreatedTopicsDetector implements Detector {
     for (SourceFile file : repository.files().ending(List.of("py", "go", "js", "ts"))) {
       if (TopicsInJvmCodeDetector.isDeployed(file)) {
         EvidenceSink.Scoped fileSink = TopicsInJvmCodeDetector.sinkOf(file, sink);
+        // Each fact is a call that creates a topic: its channel is the topic's name, and its number
+        // the replication factor.
         for (WrittenFact fact :
             WrittenFact.in(file, FactRule.of(FactRule.Kind.REPLICAS), fileSink)) {
           // A name with other characters is a template, and no name of a topic.

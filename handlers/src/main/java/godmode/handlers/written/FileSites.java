@@ -40,6 +40,7 @@ final class FileSites {
         expression instanceof Name name
             ? valuesByVariable.getOrDefault(name.name(), name)
             : expression;
+    // The null literal has the text "null", but is no string.
     return value instanceof Expression.Literal literal && !literal.equals(Expression.NULL)
         ? Optional.of(literal.text())
         : Optional.empty();
@@ -55,17 +56,17 @@ final class FileSites {
       } else if (statement instanceof Statement.Define define) {
         visit(define.function());
       } else if (statement instanceof Statement.Declare declare) {
-        declare.type().decorators().forEach(it -> visit(it, ""));
+        declare.type().decorators().forEach(it -> visit(it, /* holderName= */ ""));
         visit(List.<Statement>copyOf(declare.type().fields()));
         declare.type().methods().forEach(this::visit);
       }
-      Parts.expressionOf(statement).ifPresent(it -> visit(it, ""));
+      Parts.expressionOf(statement).ifPresent(it -> visit(it, /* holderName= */ ""));
       Parts.blocksOf(statement).forEach(this::visit);
     }
   }
 
   private void visit(FunctionTree function) {
-    function.decorators().forEach(it -> visit(it, ""));
+    function.decorators().forEach(it -> visit(it, /* holderName= */ ""));
     visit(function.body());
   }
 
@@ -86,7 +87,7 @@ final class FileSites {
       struct.base().ifPresent(it -> visit(it, ""));
       String name =
           struct.base().map(Parts::lastName).filter(it -> !it.isEmpty()).orElse(holderName);
-      add(new Site(name, "", struct.fields(), struct.line()));
+      add(new Site(name, /* receiver= */ "", struct.fields(), struct.line()));
     } else if (expression instanceof Expression.Lambda lambda) {
       visit(lambda.function());
     } else {
