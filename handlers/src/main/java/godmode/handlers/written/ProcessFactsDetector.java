@@ -45,20 +45,24 @@ public final class ProcessFactsDetector implements Detector {
     }
     EvidenceSink.Scoped moduleSink =
         sink.of(
+            // Source code applies in every environment, which DEFAULT stands for.
             id(),
             new Evidence.Source(module.id(), SourceFileKind.APPLICATION, Environment.DEFAULT));
     List<FactRule> remainingRules =
         new ArrayList<>(
             FactRule.of(FactRule.Kind.POOL_SIZE, FactRule.Kind.PROCESSES, FactRule.Kind.SCHEDULER));
-    TextSearch firstWords = FactRule.firstWords(remainingRules);
+    TextSearch keywordSearch = FactRule.firstWords(remainingRules);
     List<ObservedValue<?>> facts = new ArrayList<>();
     for (SourceFile file : files) {
-      if (!firstWords.occursIn(file.text().orElse(""))) {
+      // A file without the first keyword of any rule cannot match, and is not worth parsing.
+      if (!keywordSearch.occursIn(file.text().orElse(""))) {
         continue;
       }
       for (WrittenFact fact : WrittenFact.in(file, remainingRules, moduleSink)) {
         FactRule.Kind kind = fact.rule().kind();
-        // A scheduler does not count if the code may guard it, for example with a lock.
+        // Only the first fact of a kind counts: it removes the rules of that kind, so removeIf is
+        // false for later ones. A scheduler is reported because every instance would run its jobs,
+        // which is not certain if the code mentions a lock, a leader or a switch for them.
         if (remainingRules.removeIf(it -> it.kind() == kind)
             && (kind != FactRule.Kind.SCHEDULER
                 || !ModuleCode.mayGuardSchedule(module, repository))) {

@@ -26,8 +26,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reports whether a program without an image publishes to its broker, consumes from it, or both. It
- * is traced by itself, and so the clients that it makes for other code count, too.
+ * Reports whether a program that has no container image of its own, such as a script, publishes to
+ * its broker, consumes from it, or both. The program is analyzed without its callers, so broker
+ * clients that it creates for other code count, too.
  */
 @AutoService(Detector.class)
 public final class ScriptDirectionsDetector implements Detector {
@@ -38,7 +39,7 @@ public final class ScriptDirectionsDetector implements Detector {
 
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
-    Set<List<Object>> reported = new HashSet<>();
+    Set<List<Object>> reportedConnections = new HashSet<>();
     List<ScriptBrokerUse> uses = ScriptBrokerUse.all(repository, catalog);
     for (ScriptBrokerUse use : uses) {
       boolean isOnlyBroker =
@@ -46,13 +47,19 @@ public final class ScriptDirectionsDetector implements Detector {
               .noneMatch(it -> it.files().equals(use.files()) && !it.broker().equals(use.broker()));
       for (ConnectionKind direction :
           directions(use, isOnlyBroker, sink.of(id(), use.owner().source()))) {
-        if (reported.add(List.of(use.owner().id(), use.target(), direction))) {
+        if (reportedConnections.add(List.of(use.owner().id(), use.target(), direction))) {
           use.report(direction, sink);
         }
       }
     }
   }
 
+  /**
+   * Finds the directions from the library calls that the code makes, and from the calls and objects
+   * that a {@link FactRule} describes.
+   *
+   * @param isOnlyBroker whether the program's files use no other broker than that of {@code use}
+   */
   private static Set<ConnectionKind> directions(
       ScriptBrokerUse use, boolean isOnlyBroker, EvidenceSink.Scoped ownerSink) {
     Set<ConnectionKind> directions = EnumSet.noneOf(ConnectionKind.class);
@@ -91,13 +98,20 @@ public final class ScriptDirectionsDetector implements Detector {
         new ApplicationSources(
             language,
             files,
+            // There are no shared files besides those of the program.
             List.of(),
+            // The analysis starts in files that import a library which runs handlers or sends
+            // messages.
             module -> libraries.containing(module).filter(Library::startsTracing).isPresent(),
-            text -> false,
-            (at, why) -> ownerSink.stated(Claim.Unreadable.advisory(why), at)));
+            // No word in a file's text makes it a starting point without such an import.
+            fileText -> false,
+            (location, reason) -> ownerSink.stated(Claim.Unreadable.advisory(reason), location)));
   }
 
-  /** The registrations of handlers, and all that the code does. */
+  /**
+   * Returns every library call in the trace: those that register a handler, and those in the code
+   * that runs, including its error handlers.
+   */
   private static Stream<Step.Use> uses(Trace trace) {
     return trace.runs().stream()
         .flatMap(

@@ -18,6 +18,7 @@ record Site(String name, String receiver, List<Expression.Argument> arguments, i
     for (String wantedName : names) {
       int position = 0;
       for (Expression.Argument argument : arguments) {
+        // An argument without a name is identified by its position among the unnamed ones.
         if (wantedName.equals(
             argument.name().isEmpty() ? String.valueOf(position++) : argument.name())) {
           return Optional.of(argument);

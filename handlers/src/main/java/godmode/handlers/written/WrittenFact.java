@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 record WrittenFact(FactRule rule, String value, String channel, SourceLocation at) {
 
-  /** The facts of a file, which is parsed only if its text has the words of a rule. */
+  /** Returns the facts in a file, which is parsed only if it contains the keywords of a rule. */
   static List<WrittenFact> in(SourceFile file, List<FactRule> rules, EvidenceSink.Scoped sink) {
     Language language = Language.of(file.path()).orElse(null);
     List<FactRule> candidateRules =
@@ -50,30 +50,37 @@ record WrittenFact(FactRule rule, String value, String channel, SourceLocation a
 
   private static Optional<WrittenFact> read(
       FactRule rule, Site site, FileSites sites, SourceFile file) {
+    // from() lists the arguments that hold the value. Without any, the call itself is the fact.
     if (rule.from().isEmpty()) {
       return Optional.of(new WrittenFact(rule, "", "", place(file, site.line(), "", site.name())));
     }
+    // named() lists the arguments that hold the name of the topic or queue.
     Optional<String> channel =
         rule.named().isEmpty()
             ? Optional.of("")
             : site.argument(rule.named()).flatMap(it -> sites.text(it.value()));
     Expression.Argument argument = site.argument(rule.from()).orElse(null);
+    // Only a literal is known without running the code, and it must have the form the rule expects.
     if (argument == null
         || !(argument.value() instanceof Expression.Literal literal)
         || !rule.value().matcher(literal.text()).matches()) {
       return Optional.empty();
     }
-    String key = argument.name().isEmpty() ? site.name() : argument.name();
+    // The value follows the name of its argument or, if that has none, the name of the call.
+    String precedingWord = argument.name().isEmpty() ? site.name() : argument.name();
     return channel.map(
         channelName ->
             new WrittenFact(
                 rule,
                 literal.text(),
                 channelName,
-                place(file, argument.line(), key, literal.text())));
+                place(file, argument.line(), precedingWord, literal.text())));
   }
 
-  /** The tree has no columns, so a text is looked for in its line, after the word before it. */
+  /**
+   * Locates a text in a line, searching from {@code precedingWord}, or from the start if that is
+   * empty. The syntax tree has no columns.
+   */
   private static SourceLocation place(
       SourceFile file, int line, String precedingWord, String text) {
     String lineText = file.text().orElse("").lines().skip(line - 1).findFirst().orElse("");
