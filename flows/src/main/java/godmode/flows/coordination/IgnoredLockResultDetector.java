@@ -30,7 +30,11 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
     super("java-refused-locks");
   }
 
-  /** A lock attempt that may fail, and where the method releases the lock. */
+  /**
+   * A lock attempt that may fail.
+   *
+   * @param released the call by which the same method releases the lock, if there is one
+   */
   private record LockAttempt(DistributedLock lock, Optional<CallSite> released) {}
 
   @Override
@@ -43,28 +47,34 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
   }
 
   private static Optional<LockAttempt> lockAttemptAt(TracedMethod method, CallSite callSite) {
-    // A Redis key counts as a lock only if the method also deletes it.
-    if (RedisLockKeys.sets(method, callSite) && RedisLockKeys.isNamed(method, callSite)) {
+    // A Redis key counts as a lock only if it is set if absent, something around the call is named
+    // after a lock, and the method also deletes it.
+    boolean setsRedisLockKey =
+        RedisLockKeys.sets(method, callSite) && RedisLockKeys.isNamed(method, callSite);
+    if (setsRedisLockKey) {
       return RedisLockKeys.deletions(method)
           .filter(delete -> RedisLockKeys.sharesKey(callSite, delete))
           .findFirst()
           .map(
               delete ->
                   new LockAttempt(
-                      new DistributedLock(method, callSite, DistributedLock.KEY, Optional.empty()),
+                      new DistributedLock(
+                          method, callSite, DistributedLock.KEY, /* expiry= */ Optional.empty()),
                       Optional.of(delete)));
     }
-    // The repository may wrap the attempt in its own method, such as tryLock(key).
+    // The repository may wrap the attempt in its own method whose name mentions a lock, such as
+    // tryLock(key).
     if (callSite.call().is(Kind.CALL)
         && RedisLockKeys.isLock(callSite.call().text())
         && callsLockAttempt(method, callSite, MAX_CALL_DEPTH)) {
       DistributedLock wrappedLock =
-          new DistributedLock(method, callSite, "its lock", Optional.empty());
+          new DistributedLock(method, callSite, "its lock", /* expiry= */ Optional.empty());
       return wrappedLock
           .released()
           .map(released -> new LockAttempt(wrappedLock, Optional.of(released)));
     }
     return DistributedLock.of(method, callSite)
+        // A call that blocks until it has the lock has no result to ignore.
         .filter(DistributedLock::mayBeRefused)
         .map(lock -> new LockAttempt(lock, lock.released()));
   }
@@ -76,6 +86,7 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
         .targets(callSite)
         .filter(
             callee -> remainingDepth > 0 && callee.method().result().equalsIgnoreCase("boolean"))
+        // A method that always returns true cannot report a failure.
         .filter(
             callee -> callee.returned().anyMatch(returnValue -> !returnValue.text().equals("true")))
         .anyMatch(
@@ -92,12 +103,14 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
     AstNode body = attempt.lock().in().body();
     AstNode call = attempt.lock().taken().call();
     AstNode parent = body.ancestors(call).stream().findFirst().orElse(call);
+    // The name is empty if the result is not assigned.
     String resultVariable = parent.assigned();
     // A result stored in a field may be checked elsewhere.
     if (!resultVariable.isEmpty() && !body.any(code -> code.is(Kind.LOCAL, resultVariable))) {
       return false;
     }
-    // A call that is a statement of its own, directly in a block, discards its result.
+    // A question such as isHeldByCurrentThread() reveals the result, too. A call that is a
+    // statement of its own, directly in a block, discards its result.
     Predicate<AstNode> readsLockResult =
         code ->
             code.calls(DistributedLock.WORDS.all("holding"))
@@ -107,7 +120,8 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
     return body.all(readsLockResult).stream()
         .allMatch(
             use ->
-                // Assigning to the result variable does not evaluate it.
+                // Assigning to the result variable does not evaluate it. A call or an if statement
+                // that only logs, waits or releases does not react to it.
                 body.ancestors(use).stream()
                     .anyMatch(
                         ancestor ->
@@ -122,6 +136,8 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
           code.calls(NON_WORK_METHODS)
               || SwallowedExceptions.logs(code)
               || attempt.released().filter(callSite -> callSite.call().equals(code)).isPresent()
+              // ShedLock returns an Optional, which is released as in
+              // lock.ifPresent(SimpleLock::unlock).
               || (code.calls("ifPresent") && isIdle(code.last(), attempt));
       case REFERENCE -> NON_WORK_METHODS.contains(code.text());
       case IF -> code.branches().stream().allMatch(part -> isIdle(part, attempt));
@@ -137,6 +153,8 @@ public final class IgnoredLockResultDetector extends JavaCodeDetector {
     CodeFlowMatch flow =
         lock.in().flow(CodeFlowKind.REFUSED_LOCK, "{} tries to acquire " + lock.name(), call);
     flow.fact(Attributes.LOCK, lock.name());
+    // The work is a task or an external write after the attempt; without one, the release stands
+    // for it.
     return CriticalSection.behind(lock.in(), lock.taken(), attempt.released())
         .or(
             () ->

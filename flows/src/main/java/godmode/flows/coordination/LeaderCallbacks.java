@@ -69,6 +69,8 @@ record LeaderCallbacks(JavaType type, String name) {
       typeCallbacks
           .flowsOfListener(callback -> type.methods(callback).stream().map(Method::body))
           .forEach(flows::add);
+      // Callbacks are also passed to a constructor, or to the run method of a Kubernetes leader
+      // elector.
       for (AstNodeContext site :
           AstNodeContext.in(type, code -> code.is(Kind.NEW) || code.calls("run"))) {
         new LeaderCallbacks(type, site.name())
@@ -96,6 +98,8 @@ record LeaderCallbacks(JavaType type, String name) {
    */
   private Stream<CodeFlowMatch> flowsOfInlineCallbacks(AstNode code) {
     List<AstNode> lambdas = code.parts(Kind.LAMBDA);
+    // A call here is the elector's run method; a constructor counts for a type such as
+    // LeaderCallbacks.
     return lambdas.size() > 1 && (code.is(Kind.CALL) || code.type().startsWith("Leader"))
         ? flowsOfCallbackPair(lambdas.get(0).last(), lambdas.get(1).last())
         : flowsOfListener(

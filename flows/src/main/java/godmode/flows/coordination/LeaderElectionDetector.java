@@ -56,6 +56,7 @@ public final class LeaderElectionDetector extends JavaCodeDetector {
     return method
         .callSites(
             site ->
+                // The method must be called on a LeaderLatch or a LeaderSelector.
                 site.call().calls(LEADERSHIP_CHECKS) && CURATOR_ELECTION_TYPES.contains(site.on()))
         .limit(1)
         .flatMap(check -> leaderWorkFlow(method, check).stream());
@@ -66,8 +67,9 @@ public final class LeaderElectionDetector extends JavaCodeDetector {
     CodeFlowMatch flow =
         method.flow(
             CodeFlowKind.LED_WORK, "{} checks whether it is the leader", leadershipCheck.call());
+    // This is a passed task, or else the first external write, after the check.
     Optional<CriticalSection> work =
-        CriticalSection.behind(method, leadershipCheck, Optional.empty());
+        CriticalSection.behind(method, leadershipCheck, /* exit= */ Optional.empty());
     // With optimistic locking, the database rejects the outdated write of a former leader.
     boolean isWriteVersioned =
         work.flatMap(CriticalSection::event).stream()

@@ -38,6 +38,8 @@ public final class LockDetector extends JavaCodeDetector {
   protected Stream<CodeFlowMatch> find(TracedMethod method) {
     Stream<CodeFlowMatch> lockedSections =
         DistributedLock.in(method)
+            // A lock without an expiry is renewed while its holder lives. A marker is a key that
+            // nothing releases: it only notes work as done until it expires.
             .filter(lock -> lock.expiry().isPresent() && protectsWork(lock) && !lock.isMarker())
             .limit(1)
             .map(LockDetector::lockedSectionFlow);
@@ -51,7 +53,8 @@ public final class LockDetector extends JavaCodeDetector {
   /** Whether any work may outlast a lock. For a Redis lock that is assumed. */
   private static boolean protectsWork(DistributedLock lock) {
     TracedMethod method = lock.in();
-    // Matches Redisson's locks, such as RLock, RFencedLock and RedissonRedLock.
+    // The pattern matches Redisson's locks, such as RLock, RFencedLock and RedissonRedLock. KEY is
+    // the name of a lock that is a plain Redis key.
     if (lock.name().matches("R(edisson\\w*|Fenced)?Lock")
         || lock.name().equals(DistributedLock.KEY)) {
       return true;
@@ -74,9 +77,10 @@ public final class LockDetector extends JavaCodeDetector {
         RedisLockKeys.isLock(method.method().name())
             && method.parameter(receiver.root(Kind.CALL).name()) < 0
             && !method.any(code -> code.calls(DistributedLock.WORDS.pattern("releasing")));
+    // The last case is a passed task or an external write after the lock is acquired.
     return isLockReturned
         || isLeftHeld
-        || CriticalSection.behind(method, lock.taken(), Optional.empty()).isPresent();
+        || CriticalSection.behind(method, lock.taken(), /* exit= */ Optional.empty()).isPresent();
   }
 
   private static CodeFlowMatch lockedSectionFlow(DistributedLock lock) {
@@ -84,6 +88,8 @@ public final class LockDetector extends JavaCodeDetector {
     boolean usesFencingToken =
         type.any(code -> code.calls(FENCING_METHOD))
             || type.any(
+                // The name getToken is common, so it counts only on a receiver that is named like a
+                // lock.
                 code -> code.calls("getToken") && RedisLockKeys.isLock(code.receiver().text()));
     // Curator's connection state listener tells the holder that its session may have ended.
     boolean watchesConnection =
@@ -104,6 +110,7 @@ public final class LockDetector extends JavaCodeDetector {
     Predicate<CallSite> readsOwner =
         callSite ->
             callSite.call().text().startsWith("get") && RedisLockKeys.sharesKey(callSite, delete);
+    // The first call finds where the method or its class acquires the deleted key.
     return RedisLockKeys.taking(method, delete)
         .filter(acquisition -> !method.anyCallSite(readsOwner))
         .stream()

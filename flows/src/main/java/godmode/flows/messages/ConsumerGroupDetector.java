@@ -56,6 +56,7 @@ public final class ConsumerGroupDetector extends JavaCodeDetector {
   protected Stream<CodeFlowMatch> find(ParsedRepository repository) {
     List<CodeFlowMatch> flows = new ArrayList<>();
     for (SpringApplication application : repository.of(SpringApplication.class)) {
+      // The settings are read without any profile or variable from a deployment.
       SpringConfiguration settings = application.view(SpringApplication.Activation.NONE);
       String folder = application.folder();
       for (Property property : settings.settings()) {
@@ -84,7 +85,10 @@ public final class ConsumerGroupDetector extends JavaCodeDetector {
     return flows.stream();
   }
 
-  /** The binders of Kafka Streams and RocketMQ give a binding a group if it has none. */
+  /**
+   * Returns the consumer group of a binding, a description of it, or {@code none}. The binders of
+   * Kafka Streams and RocketMQ give a binding a group if it has none.
+   */
   private static String group(
       ParsedRepository repository, String folder, SpringConfiguration settings, String binding) {
     Optional<String> configuredGroup =

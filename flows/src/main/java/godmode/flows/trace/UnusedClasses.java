@@ -22,6 +22,13 @@ import java.util.regex.Pattern;
  * discovers them. The classes of a published library count as used.
  */
 public final class UnusedClasses {
+
+  /**
+   * Lists of names. {@code plain} annotations and {@code harmless} supertypes do not make a
+   * framework discover a class. {@code beans} are the annotations of Spring beans, and {@code idle}
+   * those of beans that do nothing until they are injected. {@code running} are methods that start
+   * work, such as {@code schedule}.
+   */
   static final LibraryNames WORDS = LibraryNames.of("usage.yaml");
 
   private static final Pattern PACKAGE_DECLARATION =
@@ -34,6 +41,8 @@ public final class UnusedClasses {
   private final Program program;
   private final Modules modules;
   private final ReferringFileFinder files;
+
+  /** Caches the results by the path of the file that declares the class. */
   private final Map<String, Optional<OnlyUser>> onlyUserByFile = new ConcurrentHashMap<>();
 
   private UnusedClasses(ParsedRepository repository) {
@@ -46,13 +55,16 @@ public final class UnusedClasses {
     return repository.shared(UnusedClasses.class, UnusedClasses::new);
   }
 
-  /** The only user of a class; empty if anything else may use it. */
+  /**
+   * Returns whether only tests or nothing at all uses a class; empty if anything else may use it.
+   */
   public Optional<OnlyUser> onlyUser(JavaType type) {
     return onlyUserByFile.computeIfAbsent(type.at().file(), unused -> find(type));
   }
 
   private Optional<OnlyUser> find(JavaType type) {
-    // Without a build it is unknown what belongs together.
+    // Without a build it is unknown what belongs together, and other repositories may use a
+    // published library.
     if (modules.in(type.folder()).isEmpty() || files.isPublished(type.folder())) {
       return Optional.empty();
     }
@@ -62,7 +74,7 @@ public final class UnusedClasses {
             .allMatch(
                 declaredType ->
                     declaredType.outer().isEmpty()
-                        ? isPlain(declaredType, 0)
+                        ? isPlain(declaredType, /* depth= */ 0)
                         : !declaredType.has(WORDS.all("beans")));
     return isInvisibleToFrameworks ? onlyUserByReferences(type) : Optional.empty();
   }
@@ -105,8 +117,11 @@ public final class UnusedClasses {
         && type.annotations().stream()
             .allMatch(
                 use ->
+                    // An annotation with arguments may give the bean a name, by which it can be
+                    // looked up.
                     use.all().isEmpty()
                         && (WORDS.has("plain", use.name()) || WORDS.has("idle", use.name())))
+        // Constructors are stored as methods with the name "new".
         && type.methods("new").stream()
             .noneMatch(
                 constructor -> constructor.body().any(code -> code.calls(WORDS.all("running"))));
@@ -117,7 +132,7 @@ public final class UnusedClasses {
     Optional<JavaType> parsedSupertype = program.resolve(supertype);
     return WORDS.has("harmless", supertype.simple())
         || (parsedSupertype.isPresent()
-            ? isPlain(parsedSupertype.get(), 1)
+            ? isPlain(parsedSupertype.get(), /* depth= */ 1)
             : files.around(type.folder()).stream()
                 .filter(file -> file.name().equals(supertype.simple() + ".java"))
                 .anyMatch(file -> TYPE_WITHOUT_SUPERTYPES.matcher(text(file)).find()));
@@ -132,6 +147,7 @@ public final class UnusedClasses {
             .filter(declaredType -> declaredType.outer().isEmpty())
             .toList();
     boolean isNamedInTest = false;
+    // Only the files of the module, and of the modules that depend on it, can refer to the class.
     for (SourceFile file : files.around(type.folder())) {
       if (!file.path().equals(type.at().file())
           && topLevelTypes.stream().anyMatch(topLevelType -> refersTo(file, topLevelType))) {
@@ -151,7 +167,8 @@ public final class UnusedClasses {
     String text = text(file);
     String name = type.name();
     String packageName = type.packageName();
-    // Expressions refer to a bean by its name.
+    // Expressions refer to a bean by its name, which is that of its class with a lowercase initial.
+    // Any other reference is the class name outside comments and declarations.
     return (type.has(WORDS.all("idle"))
             && text.contains(Character.toLowerCase(name.charAt(0)) + name.substring(1)))
         || (MethodMentions.of(name, text).calls()
