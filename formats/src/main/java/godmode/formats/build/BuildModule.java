@@ -58,7 +58,7 @@ public record BuildModule(
     this(
         tool,
         folder,
-        "",
+        /* group= */ "",
         name,
         nameAt,
         packaging,
@@ -66,8 +66,8 @@ public record BuildModule(
         dependencies,
         plugins,
         start,
-        List.of(),
-        List.of());
+        /* images= */ List.of(),
+        /* libraries= */ List.of());
   }
 
   /** The runtime dependencies. */

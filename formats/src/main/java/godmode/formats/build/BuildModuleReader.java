@@ -25,6 +25,7 @@ public final class BuildModuleReader implements FormatReader<BuildModule> {
     modules.addAll(MavenReader.read(snapshot, problems));
     modules.addAll(GradleReader.read(snapshot));
     for (SourceFile file : snapshot.files()) {
+      // A build file among test fixtures, templates or build outputs defines no module.
       if (!BuildPaths.holdsNoModule(file.folder())) {
         readStandalone(file, problems).ifPresent(modules::add);
       }

@@ -34,7 +34,7 @@ public record Dependency(
   }
 
   Dependency asInherited() {
-    return new Dependency(coordinate, version, scope, true, at);
+    return new Dependency(coordinate, version, scope, /* inherited= */ true, at);
   }
 
   @Override

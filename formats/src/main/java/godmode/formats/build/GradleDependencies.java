@@ -54,6 +54,10 @@ final class GradleDependencies {
 
   private final GradleScript script;
   private final VersionCatalog catalog;
+
+  /**
+   * The values of the variables that a coordinate may use, from gradle.properties and the scripts.
+   */
   private final Map<String, String> variables;
 
   GradleDependencies(GradleScript script, VersionCatalog catalog, Map<String, String> variables) {
@@ -97,6 +101,7 @@ final class GradleDependencies {
 
   private static List<Statement> statements(GradleScript.Block block) {
     List<Statement> statements = new ArrayList<>();
+    // own() is the text of the block with its nested blocks blanked.
     Matcher matcher = STATEMENT.matcher(block.own());
     int from = 0;
     while (from <= block.own().length() && matcher.find(from)) {
@@ -154,6 +159,7 @@ final class GradleDependencies {
           offset + map.start());
     }
     Matcher string = STRING_NOTATION.matcher(text);
+    // The string pattern is tried only otherwise, because it could match the quoted parts of a map.
     while (!usesMapNotation && string.find()) {
       int matchOffset = offset + string.start();
       add(
@@ -172,7 +178,7 @@ final class GradleDependencies {
                 library.coordinate(),
                 library.version(),
                 statement.scope(),
-                false,
+                /* inherited= */ false,
                 script.place(offset + accessor.start())));
       }
     }
@@ -191,9 +197,12 @@ final class GradleDependencies {
       Optional<String> literalVersion =
           Optional.ofNullable(version)
               .map(this::substituted)
+              // A version that does not start with a digit is a range, a word such as
+              // "latest.release" or the name of a variable.
               .filter(text -> !text.contains("$") && Character.isDigit(text.charAt(0)));
       dependencies.add(
-          new Dependency(coordinate, literalVersion, scope, false, script.place(offset)));
+          new Dependency(
+              coordinate, literalVersion, scope, /* inherited= */ false, script.place(offset)));
     }
   }
 

@@ -70,7 +70,13 @@ final class GradleReader {
   private static final Pattern NO_BOOT_JAR =
       Pattern.compile("\\bbootJar\\.enabled\\s*=\\s*false\\b");
 
-  /** What a module inherits from its settings file, or from its folder if there is none. */
+  /**
+   * What a module shares with the other modules of its build.
+   *
+   * @param folder the root folder of the build; the module's own if no settings file includes it
+   * @param settings the settings file in that folder, if there is one
+   * @param catalog the build's {@code libs.versions.toml}
+   */
   private record Build(String folder, Optional<GradleSettings> settings, VersionCatalog catalog) {}
 
   /** The facts that scripts give about one module. */
@@ -105,6 +111,7 @@ final class GradleReader {
   private GradleReader(RepositorySnapshot snapshot) {
     this.snapshot = snapshot;
     for (SourceFile file : snapshot.files()) {
+      // Build files among test fixtures, templates or build outputs define no module.
       if (BuildPaths.holdsNoModule(file.folder())) {
         continue;
       }
@@ -124,6 +131,8 @@ final class GradleReader {
 
   /** Adds the projects that a settings file computes, and scripts with custom names. */
   private void complete(String root, GradleSettings build) {
+    // If the includes are computed, every script below the root that no nearer settings file claims
+    // is taken as a project.
     if (build.computes()) {
       for (String folder : scriptsByFolder.keySet()) {
         if (isBelow(root, folder) && nearestSettings(folder).equals(Optional.of(root))) {
@@ -131,6 +140,8 @@ final class GradleReader {
         }
       }
     }
+    // A settings file that sets buildFileName is taken to name each script after its project, as in
+    // orders.gradle.
     for (String folder : build.namesScripts() ? build.folders() : List.<String>of()) {
       String path = BuildPaths.join(folder, build.name(folder).orElse("") + ".gradle");
       snapshot
@@ -200,7 +211,7 @@ final class GradleReader {
     facts.libraries.remove(folder);
     SourceLocation location =
         moduleScript
-            .map(script -> script.place(0))
+            .map(script -> script.place(/* offset= */ 0))
             .orElse(SourceLocation.startOf(BuildPaths.join(rootFolder, "settings.gradle")));
     String name =
         build
@@ -210,7 +221,7 @@ final class GradleReader {
     return new BuildModule(
         BuildTool.GRADLE,
         folder,
-        "",
+        /* group= */ "",
         name,
         location,
         facts.plugins.stream().anyMatch(plugin -> plugin.coordinate().equals("war"))
@@ -221,7 +232,7 @@ final class GradleReader {
             .orElse(List.of()),
         facts.dependencies,
         facts.plugins,
-        Optional.empty(),
+        /* start= */ Optional.empty(),
         moduleScript.map(script -> images(script, name)).orElse(List.of()),
         List.copyOf(facts.libraries));
   }
@@ -243,6 +254,7 @@ final class GradleReader {
       String image = PROJECT_NAME.matcher(matcher.group(1)).replaceAll(projectName);
       // Removes the tag. A colon before a slash belongs to the registry's port.
       image = image.replaceFirst(":[^/]*$", "");
+      // A remaining "$" belongs to a variable whose value is unknown.
       if (!image.contains("$") && !images.contains(image)) {
         images.add(image);
       }
@@ -340,9 +352,9 @@ final class GradleReader {
               plugins.add(
                   new Dependency(
                       pluginId,
-                      Optional.empty(),
+                      /* version= */ Optional.empty(),
                       Dependency.Scope.BUILD,
-                      false,
+                      /* inherited= */ false,
                       script.place(block.start() + matcher.start()))));
     }
   }

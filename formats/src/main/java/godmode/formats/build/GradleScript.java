@@ -9,12 +9,14 @@ import java.util.List;
  * is not seen. Comments are blanked, so that offsets stay those of the file.
  */
 final class GradleScript {
+
   /**
    * A block in braces.
    *
    * @param header the text before the brace on its line: {@code dependencies}
    * @param start offset of the first character inside
    * @param own the text inside, as long as the block, with blocks inside it blanked
+   * @param blocks the blocks directly inside it
    */
   record Block(String header, int start, String own, List<Block> blocks) {
     /** The blocks inside whose header is that word, or a call of it. */
@@ -31,12 +33,14 @@ final class GradleScript {
   private final String path;
   private final String text;
   private final Block root;
+
+  /** The offset of the next character to parse. */
   private int cursor;
 
   GradleScript(String path, String source) {
     this.path = path;
     this.text = withoutComments(source);
-    this.root = block("", 0, 0);
+    this.root = block(/* header= */ "", /* start= */ 0, /* depth= */ 0);
   }
 
   Block root() {

@@ -52,9 +52,15 @@ final class GradleSettings {
       Pattern.compile(
           "\\b(\\w+)\\.name\\s*=\\s*\"([^\"$\\n]*)\\$(?:\\{\\1\\.name}|\\1\\.name)([^\"$\\n]*)\"");
 
+  /** The folder of the settings file, which is the root of the build. */
   private final String folder;
+
   private final String text;
   private final Optional<String> rootName;
+
+  /**
+   * The names that the file assigns to single projects, by the path under which they are included.
+   */
   private final Map<String, String> newNamesByPath;
 
   /**
@@ -106,6 +112,7 @@ final class GradleSettings {
     pathsByFolder.put(projectFolder, path);
     foldersByPath.put(path, projectFolder);
     foldersByAccessor.put(accessor(path), projectFolder);
+    // The accessor may also start with the name of the root project.
     rootName.ifPresent(
         root -> foldersByAccessor.putIfAbsent(accessor(root + ":" + path), projectFolder));
   }
@@ -115,6 +122,8 @@ final class GradleSettings {
     int colon = includedPath.lastIndexOf(':');
     String lastSegment = includedPath.substring(colon + 1);
     String name =
+        // A path without a colon is a direct child of the root, and only those are renamed by the
+        // loop.
         newNamesByPath.getOrDefault(
             includedPath, colon < 0 ? namePrefix + lastSegment + nameSuffix : lastSegment);
     return colon < 0 ? name : path(includedPath.substring(0, colon)) + ":" + name;

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * or a descendant. As in Maven, inherited declarations are resolved with the properties of that
  * module.
  *
+ * @param folder the folder of the file; empty at the root of the repository
  * @param project the root element of the file
  * @param parent the parent, where the repository has it
  */
@@ -88,6 +89,7 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
       return current;
     }
     Set<String> earlierTexts = new HashSet<>();
+    // A text that repeats means that nothing is left to replace, or that properties form a cycle.
     for (int i = 0; i < SUBSTITUTIONS_MAX && earlierTexts.add(current); i++) {
       Matcher matcher = EXPRESSION.matcher(current);
       StringBuilder substituted = new StringBuilder();
@@ -150,7 +152,7 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
       }
     }
     for (XmlElement dependency : declarations) {
-      String coordinate = module.coordinate(dependency, "");
+      String coordinate = module.coordinate(dependency, /* defaultGroup= */ "");
       Optional<XmlElement> managed = module.managed(coordinate);
       dependencies.add(
           new Dependency(
@@ -181,11 +183,12 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
         .map(
             declaration ->
                 new Dependency(
-                    module.coordinate(declaration, ""),
+                    module.coordinate(declaration, /* defaultGroup= */ ""),
                     module.resolvedVersion(declaration.textAt("version")),
                     Dependency.Scope.BUILD,
                     isInheritedBy(module),
                     declaration.place()))
+        // These entries only serve to show the version of a framework, such as Spring Boot.
         .filter(release -> release.version().isPresent())
         .toList();
   }
@@ -195,6 +198,7 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
     List<Dependency> plugins = new ArrayList<>();
     for (XmlElement plugin : project.all("build/plugins/plugin")) {
       boolean isSkipped = module.resolved(plugin.textAt("configuration/skip")).equals("true");
+      // A plugin with <inherited>false</inherited> applies only to the POM that declares it.
       boolean appliesToModule =
           !isInheritedBy(module) || !plugin.textAt("inherited").equals("false");
       if (!isSkipped && appliesToModule) {
@@ -218,6 +222,7 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
         for (String path : IMAGE_NAMES) {
           plugin.all(path).stream()
               .map(element -> TAG.matcher(resolved(element.text())).replaceFirst(""))
+              // A remaining "$" belongs to a property whose value is unknown.
               .filter(name -> !name.isBlank() && !name.contains("$") && !images.contains(name))
               .forEach(images::add);
         }
@@ -230,7 +235,7 @@ record MavenPom(String folder, XmlElement project, Optional<MavenPom> parent) {
     return lineage().stream()
         .flatMap(pom -> pom.project.all("dependencyManagement/dependencies/dependency").stream())
         .filter(candidate -> mayHaveCoordinate(candidate, coordinate))
-        .filter(candidate -> coordinate(candidate, "").equals(coordinate))
+        .filter(candidate -> coordinate(candidate, /* defaultGroup= */ "").equals(coordinate))
         .findFirst();
   }
 

@@ -17,12 +17,16 @@ import java.util.TreeMap;
 
 /** Reads every pom.xml of a repository, and joins them with the parents that are in it. */
 final class MavenReader {
+
+  /** The root element of each pom.xml, by its folder. */
   private final TreeMap<String, XmlElement> projectsByFolder = new TreeMap<>();
+
   private final TreeMap<String, List<String>> foldersByArtifactId = new TreeMap<>();
   private final Map<String, MavenPom> pomsByFolder = new HashMap<>();
 
   MavenReader(RepositorySnapshot snapshot, ProblemSink problems) {
     for (SourceFile file : snapshot.files()) {
+      // A POM among test fixtures, templates or build outputs defines no module.
       if (file.name().equals("pom.xml") && !BuildPaths.holdsNoModule(file.folder())) {
         XmlReader.read(file, problems)
             .filter(root -> root.name().equals("project"))
@@ -130,12 +134,17 @@ final class MavenReader {
         modules(pom),
         dependencies,
         plugins,
-        Optional.empty(),
+        /* start= */ Optional.empty(),
         pom.images(),
-        List.of());
+        /* libraries= */ List.of());
   }
 
-  /** The BOMs that a POM imports, including their imports within the repository. */
+  /**
+   * Returns the BOMs that a POM imports and its external parent, including the imports of those
+   * BOMs that are in the repository.
+   *
+   * @param module the POM whose properties resolve the versions: the same one, or a descendant
+   */
   private List<Dependency> releases(MavenPom pom, MavenPom module, Set<String> visitedFolders) {
     List<Dependency> releases = new ArrayList<>(pom.releases(module));
     for (Dependency release : pom.releases(module)) {

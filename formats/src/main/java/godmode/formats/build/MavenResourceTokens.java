@@ -23,7 +23,10 @@ public final class MavenResourceTokens {
     this.snapshot = snapshot;
   }
 
-  /** Replaces the tokens in a file's text. Unknown tokens are kept. */
+  /**
+   * Replaces the tokens in a file's text with the values of the nearest POM in or above its folder.
+   * Unknown tokens are kept.
+   */
   public String replaced(String folder, String text) {
     Matcher tokens = TOKEN.matcher(text);
     if (!tokens.find()) {
@@ -31,6 +34,7 @@ public final class MavenResourceTokens {
     }
     MavenReader reader = cachedReader;
     if (reader == null) {
+      // Problems in the POMs are reported when the modules are read.
       reader = new MavenReader(snapshot, problem -> {});
       cachedReader = reader;
     }

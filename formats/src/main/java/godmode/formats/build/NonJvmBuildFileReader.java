@@ -48,6 +48,7 @@ final class NonJvmBuildFileReader {
     List<Dependency> dependencies = new ArrayList<>();
     String name = "";
     SourceLocation nameAt = SourceLocation.startOf(file.path());
+    // This is the keyword of the block such as "require (" that the line is in; empty outside one.
     String openBlockKeyword = "";
     for (int i = 0; i < lines.count(); i++) {
       String line = lines.line(i).strip();
@@ -84,7 +85,7 @@ final class NonJvmBuildFileReader {
     return module(
         BuildTool.PYTHON,
         file,
-        "",
+        /* name= */ "",
         SourceLocation.startOf(file.path()),
         "requirements",
         dependencies);
@@ -136,7 +137,12 @@ final class NonJvmBuildFileReader {
       }
     }
     return module(
-        BuildTool.BUNDLER, file, "", SourceLocation.startOf(file.path()), "bundle", dependencies);
+        BuildTool.BUNDLER,
+        file,
+        /* name= */ "",
+        SourceLocation.startOf(file.path()),
+        "bundle",
+        dependencies);
   }
 
   static Optional<BuildModule> dotnet(SourceFile file, ProblemSink problems) {
@@ -172,16 +178,16 @@ final class NonJvmBuildFileReader {
     return new BuildModule(
         BuildTool.DOTNET,
         file.folder(),
-        "",
+        /* group= */ "",
         // The project is named after its file, without the extension.
         file.name().replaceFirst("\\.[^.]+$", ""),
         SourceLocation.startOf(file.path()),
         packaging,
-        List.of(),
+        /* modules= */ List.of(),
         dependencies,
-        List.of(),
-        Optional.empty(),
-        List.of(),
+        /* plugins= */ List.of(),
+        /* start= */ Optional.empty(),
+        /* images= */ List.of(),
         libraries);
   }
 
@@ -201,10 +207,13 @@ final class NonJvmBuildFileReader {
         boolean isVersion = nameAndField.length == 1 || nameAndField[1].equals("version");
         Optional<String> version = isVersion ? property.value().text() : Optional.empty();
         Dependency earlierEntry = byName.get(nameAndField[0]);
+        // A dependency can have several fields, such as "features". None may replace the one with
+        // its version.
         if (earlierEntry == null || earlierEntry.version().isEmpty()) {
           byName.put(
               nameAndField[0],
-              new Dependency(nameAndField[0], version, scope, false, property.keyPlace()));
+              new Dependency(
+                  nameAndField[0], version, scope, /* inherited= */ false, property.keyPlace()));
         }
       }
     }
@@ -227,7 +236,8 @@ final class NonJvmBuildFileReader {
 
   private static Dependency runtime(
       String name, Optional<String> version, SourceLocation location) {
-    return new Dependency(name, version, Dependency.Scope.RUNTIME, false, location);
+    return new Dependency(
+        name, version, Dependency.Scope.RUNTIME, /* inherited= */ false, location);
   }
 
   private static BuildModule module(
@@ -243,10 +253,10 @@ final class NonJvmBuildFileReader {
         name.isEmpty() ? BuildPaths.last(file.folder()) : name,
         nameAt,
         packaging,
-        List.of(),
+        /* modules= */ List.of(),
         dependencies,
-        List.of(),
-        Optional.empty());
+        /* plugins= */ List.of(),
+        /* start= */ Optional.empty());
   }
 
   /** The lines of a file, each with the location of its first token. */

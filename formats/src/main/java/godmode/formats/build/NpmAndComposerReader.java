@@ -46,7 +46,7 @@ final class NpmAndComposerReader {
                   root,
                   root.text("type").orElse("package"),
                   dependencies,
-                  Optional.empty());
+                  /* startScript= */ Optional.empty());
             });
   }
 
@@ -67,9 +67,9 @@ final class NpmAndComposerReader {
         root.text("name").orElse(BuildPaths.last(file.folder())),
         root.at("name").map(ConfigNode::place).orElse(SourceLocation.startOf(file.path())),
         packaging,
-        List.of(),
+        /* modules= */ List.of(),
         dependencies,
-        List.of(),
+        /* plugins= */ List.of(),
         startScript.map(ConfigNode.Entry::keyPlace));
   }
 
@@ -78,7 +78,12 @@ final class NpmAndComposerReader {
     root.at(section).map(ConfigNode::entries).orElse(List.of()).stream()
         .map(
             entry ->
-                new Dependency(entry.key(), entry.value().text(), scope, false, entry.keyPlace()))
+                new Dependency(
+                    entry.key(),
+                    entry.value().text(),
+                    scope,
+                    /* inherited= */ false,
+                    entry.keyPlace()))
         .forEach(dependencies::add);
   }
 

@@ -86,8 +86,13 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
   /** Searches for orphaned modules, reading only the relevant build files. */
   private static final class Search {
     private final TreeMap<String, SourceFile> pomsByFolder = new TreeMap<>();
+
+    /** The folders that have Java or Kotlin code under {@code src/main}. */
     private final TreeSet<String> foldersWithSources = new TreeSet<>();
+
+    /** The folders that directly contain a file. */
     private final Set<String> foldersWithFiles = new HashSet<>();
+
     private final Set<String> foldersWithOtherBuild = new HashSet<>();
 
     Search(RepositorySnapshot snapshot) {
@@ -109,6 +114,8 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
       Set<String> orphans = new TreeSet<>();
       for (String folder : foldersWithSources) {
         Optional<String> enclosingPomFolder = nearestPomAbove(folder);
+        // Sources without a POM above them belong to no Maven build, and neither do test fixtures
+        // and templates.
         boolean isOutsideMavenBuild =
             enclosingPomFolder.isEmpty() || BuildPaths.holdsNoModule(folder);
         if (!isOutsideMavenBuild
@@ -137,7 +144,10 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
       return Optional.empty();
     }
 
-    /** Whether a folder below a module list has sources but no build file. */
+    /**
+     * Whether a folder has sources but no build file, below an aggregator POM that lists modules.
+     * Another build tool above it may still build the sources.
+     */
     private boolean isBare(String folder) {
       for (String ancestor = folder; !ancestor.isEmpty(); ) {
         ancestor = parentFolder(ancestor);
@@ -156,8 +166,9 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
 
     /** Whether a module is unlisted and its parent belonged to this repository. */
     private boolean isOrphan(String folder, String enclosingPomFolder) {
+      // A POM directly above the module is taken to be its parent, or to list it.
       if (enclosingPomFolder.equals(parentFolder(folder))) {
-        return false; // the parent, or a POM that lists the module
+        return false;
       }
       Optional<XmlElement> parent = project(folder).flatMap(project -> project.child("parent"));
       if (parent.isEmpty() || !isOfThisRepository(parent.get(), enclosingPomFolder)) {
@@ -184,7 +195,11 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
               .anyMatch(listed -> listed.equals(folder) || listed.equals(folder + "/pom.xml"));
     }
 
-    /** A parent with an empty path comes from elsewhere, and so do those of other groups. */
+    /**
+     * Whether a declared parent was part of this repository. One with an empty relative path comes
+     * from elsewhere, and so does one whose group or version differs from that of the enclosing
+     * POM.
+     */
     private boolean isOfThisRepository(XmlElement parent, String enclosingPomFolder) {
       boolean isExternal =
           parent.child("relativePath").filter(path -> path.text().isBlank()).isPresent();
@@ -206,6 +221,7 @@ public final class OrphanModuleFilter implements RepositorySnapshot {
 
     private Optional<XmlElement> project(String folder) {
       return Optional.ofNullable(pomsByFolder.get(folder))
+          // Problems in the POMs are reported when the modules are read.
           .flatMap(file -> XmlReader.read(file, problem -> {}));
     }
   }

@@ -24,8 +24,13 @@ final class VersionCatalog {
   private static final Pattern KEY =
       Pattern.compile("(libraries|bundles|plugins)\\.([\\w-]+)(?:\\.([\\w.]+)|\\[\\d+])?");
 
+  /** Like the two maps below, this is keyed by accessor, such as {@code kafka.clients}. */
   private final TreeMap<String, Library> libraries = new TreeMap<>();
+
+  /** The id of each plugin. */
   private final TreeMap<String, String> plugins = new TreeMap<>();
+
+  /** The accessors of the libraries in each bundle. */
   private final TreeMap<String, List<String>> bundles = new TreeMap<>();
 
   private VersionCatalog() {}
@@ -62,6 +67,7 @@ final class VersionCatalog {
   }
 
   private void add(List<Property> settings) {
+    // The keys are a table and an accessor, such as "libraries.kafka.clients".
     TreeMap<String, TreeMap<String, String>> fieldsByEntry = new TreeMap<>();
     TreeMap<String, String> versions = new TreeMap<>();
     for (Property property : settings) {

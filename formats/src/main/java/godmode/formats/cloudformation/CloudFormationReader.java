@@ -44,6 +44,7 @@ public final class CloudFormationReader implements FormatReader<TemplateStack> {
     }
     Set<String> nestedPaths = new HashSet<>();
     templates.all().forEach((path, root) -> nestedPaths.addAll(templates.nestedIn(path, root)));
+    // The budgets limit the steps that the evaluation of each stack may take.
     StackEvaluationBudgets budgets = new StackEvaluationBudgets(problems);
     List<TemplateStack> stacks = new ArrayList<>();
     for (Map.Entry<String, ConfigNode> template : templates.all().entrySet()) {
@@ -54,6 +55,8 @@ public final class CloudFormationReader implements FormatReader<TemplateStack> {
                 SourceLocation.startOf(path),
                 budget -> {
                   List<Resource> resources = new ArrayList<>();
+                  // These are the addresses at which the deployed stack may have resources that the
+                  // evaluation cannot determine.
                   List<StateHandling.Address> undeterminedResources = new ArrayList<>();
                   new TemplateInstance(
                           new TemplateInstance.Run(
@@ -73,6 +76,8 @@ public final class CloudFormationReader implements FormatReader<TemplateStack> {
   }
 
   private static Optional<ConfigNode> template(SourceFile file) {
+    // A file that the user has named counts wherever it is. Others must lie outside tests,
+    // documentation and caches.
     boolean isCandidate =
         file.isExplicit()
             || (TEMPLATE_EXTENSION.matcher(file.name()).find()
@@ -82,10 +87,12 @@ public final class CloudFormationReader implements FormatReader<TemplateStack> {
     if (!text.contains("AWS::") || !RESOURCES.matcher(text).find()) {
       return Optional.empty();
     }
+    // Unlike read(), probe() reports no problems, because the file may be no template.
     Optional<ConfigNode> template =
         YamlReader.probe(file).roots().stream()
             .filter(root -> root.at("Resources").filter(ConfigNode::isMapping).isPresent())
             .findFirst();
+    // A file with this key is meant as a template, even if a syntax error hides its resources.
     if (template.isPresent() || text.contains("AWSTemplateFormatVersion")) {
       YamlReader.read(file); // marks the file as read and reports its syntax errors
     }
