@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Evaluates values with intrinsic functions, in their long and short forms. */
+/**
+ * Evaluates the values of a CloudFormation template with their intrinsic functions, in the long and
+ * the short form. A value can be unknown, or known only in part; its span is its place in the file.
+ */
 final class IntrinsicFunctions {
 
   /**
@@ -43,14 +46,17 @@ final class IntrinsicFunctions {
     if (node.tag().matches("![A-Z]\\w*")) {
       return function(node.tag().substring(1), node.withTag(""), span);
     } else if (node.isSequence()) {
+      // CloudFormation removes items that evaluate to AWS::NoValue, which is null here.
       return Value.list(
           span, node.items().stream().map(this::evaluate).filter(item -> !item.isNull()).toList());
     } else if (node.written().contains("{{resolve:")) {
+      // CloudFormation looks up {{resolve:...}} in SSM or Secrets Manager during the deployment.
       return Value.unknown(span, "it is a dynamic reference");
     } else if (!node.isMapping()) {
       return YamlValueConverter.value(node);
     }
     List<ConfigNode.Entry> entryNodes = node.entries();
+    // The long form of a function is a mapping with a single key.
     if (entryNodes.size() == 1 && isFunction(entryNodes.get(0))) {
       return function(entryNodes.get(0).key().replace("Fn::", ""), entryNodes.get(0).value(), span);
     }
@@ -111,6 +117,7 @@ final class IntrinsicFunctions {
    */
   Value split(String separator, Value text) {
     Span span = text.span();
+    // A list is already split, and an unknown text without a visible separator shows no items.
     if (text.isList() || (!text.isKnown() && !text.partialText().contains(separator))) {
       return text;
     }
@@ -122,6 +129,7 @@ final class IntrinsicFunctions {
             .map(Value::partialText)
             .map(
                 part ->
+                    // GAP is the placeholder for an unknown part of the text.
                     part.contains(Value.GAP)
                         ? Value.unknown(span, text.reason()).derivedFrom(List.of(text))
                         : Value.of(span, part.strip()))
@@ -140,11 +148,16 @@ final class IntrinsicFunctions {
       }
       mappedValue = mappedValue.get(key.partialText(), span);
     }
+    // Without a fourth argument, there is no default value to fall back on.
     return mappedValue.isKnown() || arguments.size() == 3
         ? mappedValue
         : arguments.get(3).get("DefaultValue", span);
   }
 
+  /**
+   * Resolves {@code Resource.Attribute} as {@code Fn::GetAtt} does, and a name without a dot as
+   * {@code Ref} does.
+   */
   private Value attribute(String path, Span span) {
     int dot = path.indexOf('.');
     return dot < 0
@@ -152,6 +165,11 @@ final class IntrinsicFunctions {
         : template.attribute(path.substring(0, dot), path.substring(dot + 1), span);
   }
 
+  /**
+   * Evaluates {@code Fn::If}, whose nodes are the condition's name, the value if true and the value
+   * if false. If the condition is unknown, so is the result, which then refers to the resources of
+   * both branches.
+   */
   private Value choose(String condition, List<ConfigNode> nodes, Span span) {
     Value conditionValue = template.condition(condition, span);
     return conditionValue
@@ -182,7 +200,8 @@ final class IntrinsicFunctions {
     }
     parts.add(Value.of(span, text.substring(previousEnd)));
     Value joined = call("join", List.of(Value.of(span, ""), Value.list(span, parts)), span);
-    // CloudFormation looks up {{resolve:...}} in SSM or Secrets Manager during the deployment.
+    // CloudFormation looks up {{resolve:...}} in SSM or Secrets Manager during the deployment. A
+    // first argument that is no plain text cannot be evaluated either.
     return text.contains("{{resolve:") || !nodes.get(0).isScalar()
         ? Value.unknown(span, "it is a dynamic reference").derivedFrom(parts)
         : joined;

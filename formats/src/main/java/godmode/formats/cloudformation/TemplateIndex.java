@@ -28,7 +28,7 @@ final class TemplateIndex {
   void add(String path, ConfigNode root) {
     templatesByPath.put(path, root);
     endings(path)
-        .forEach(end -> pathsByEnding.computeIfAbsent(end, k -> new ArrayList<>()).add(path));
+        .forEach(end -> pathsByEnding.computeIfAbsent(end, unused -> new ArrayList<>()).add(path));
   }
 
   Map<String, ConfigNode> all() {
@@ -67,6 +67,10 @@ final class TemplateIndex {
         .or(() -> candidates(resource).findFirst());
   }
 
+  /**
+   * The templates that the unevaluated URL of a resource may name. Each text inside a function such
+   * as {@code Fn::Join} or {@code Fn::If} is tried.
+   */
   private Stream<String> candidates(ConfigNode resource) {
     return URL_PROPERTIES.stream()
         .flatMap(name -> resource.get("Properties." + name).stream())

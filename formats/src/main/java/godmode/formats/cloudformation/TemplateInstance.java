@@ -42,19 +42,28 @@ final class TemplateInstance {
   /** The names of the enclosing stacks, such as {@code Data.Db.}; empty for the root template. */
   private final String addressPrefix;
 
+  /** The number of enclosing stacks. */
   private final int depth;
 
   /** The conditions of enclosing stacks whose values are unknown. */
   private final Set<String> undecidedConditions;
 
   private final IntrinsicFunctions intrinsics;
+
+  /** The results so far, by keys such as {@code parameter Size} or {@code resource Db}. */
   private final Map<String, Value> evaluatedByKey = new HashMap<>();
 
   /** The policy of an enclosing stack that is retained with all its resources. */
   private Optional<Value> retention = Optional.empty();
 
   TemplateInstance(Run run, ConfigNode template) {
-    this(run, template, Map.of(), "", 0, Set.of());
+    this(
+        run,
+        template,
+        /* passedParameters= */ Map.of(),
+        /* addressPrefix= */ "",
+        /* depth= */ 0,
+        /* undecidedConditions= */ Set.of());
   }
 
   private TemplateInstance(
@@ -106,13 +115,14 @@ final class TemplateInstance {
     }
     return declared("Parameters", name)
         .map(entry -> evaluateOnce("parameter " + name, span, () -> parameter(entry, span)))
-        .orElseGet(() -> attribute(name, "", span));
+        .orElseGet(() -> attribute(name, /* attribute= */ "", span));
   }
 
   private Value parameter(ConfigNode.Entry entry, Span span) {
     String type = entry.value().text("Type").orElse("");
     Optional<Value> value =
         Optional.ofNullable(passedParameters.get(entry.key()))
+            // A parameter that is passed as AWS::NoValue takes its default.
             .filter(passedValue -> !passedValue.isNull())
             .or(() -> entry.value().at("Default").map(YamlValueConverter::value));
     boolean isSecret = entry.value().text("NoEcho").filter("true"::equalsIgnoreCase).isPresent();
@@ -180,6 +190,8 @@ final class TemplateInstance {
       return noOutputs;
     }
     Set<String> resourceConditions =
+        // A resource whose own condition is unknown may or may not exist, so it carries that
+        // condition.
         exists.isPresent()
             ? undecidedConditions
             : Resource.with(

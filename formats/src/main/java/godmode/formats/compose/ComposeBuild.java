@@ -24,12 +24,21 @@ public record ComposeBuild(
     Map<String, ConfigNode> arguments,
     SourceLocation place) {
 
+  /**
+   * Reads the {@code build} section of a service.
+   *
+   * @param folder the context if the section names none
+   */
   static ComposeBuild of(ConfigNode build, String folder) {
-    ConfigNode context = build.at("context").orElse(ConfigNode.scalar(build.place(), folder, true));
+    ConfigNode context =
+        build.at("context").orElse(ConfigNode.scalar(build.place(), folder, /* quoted= */ true));
     boolean isInline = build.at("dockerfile_inline").isPresent();
     Optional<String> writtenDockerfile = build.text("dockerfile");
+    // A name that is written but has no text depends on an unset variable.
     boolean isNameKnown = writtenDockerfile.isPresent() || build.at("dockerfile").isEmpty();
-    // A context with a colon is a remote address, such as that of a Git repository.
+    // The Dockerfile's path is unknown if the context depends on an unset variable, and an inline
+    // Dockerfile has none. A context with a colon is a remote address, such as that of a Git
+    // repository.
     Optional<String> dockerfile =
         context.isScalar() && isNameKnown && !isInline && !context.written().contains(":")
             ? RepositoryPath.resolve(context.written(), writtenDockerfile.orElse("Dockerfile"))

@@ -60,6 +60,8 @@ public final class ComposeFileNames {
       Matcher matcher = pattern.matcher(lowerCaseName);
       if (matcher.matches()) {
         String suffix = matcher.group("suffix");
+        // Without a suffix, a Swarm stack file is an environment apart from the default Compose
+        // file.
         return Optional.of(
             suffix == null
                 ? (lowerCaseName.contains("stack") ? "stack" : "default")

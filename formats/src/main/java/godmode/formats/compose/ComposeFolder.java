@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 /** The Compose files of one folder, sorted into projects. */
 final class ComposeFolder {
   private final RepositorySnapshot snapshot;
+
+  /** Finds the scripts that pass several files to one Compose command. */
   private final ComposeInvocationFinder invocations;
+
   private final String folder;
   private final List<String> fileNames;
   private final Map<String, YamlFile> parsedFiles = new HashMap<>();
@@ -54,12 +57,14 @@ final class ComposeFolder {
       add(projects, "default", mainPaths);
       reportIgnoredFiles(mainPaths, problems);
     }
+    // Without a main file, several files may each define one part of the same system.
     List<String> partPaths = mainPaths.isEmpty() ? parts() : List.of();
     if (!partPaths.isEmpty()) {
       add(projects, "default", partPaths);
     }
     for (String name : fileNames) {
       String path = RepositoryPath.join(folder, name);
+      // These files were read above, or are default files that Compose ignores in favor of another.
       if (mainPaths.contains(path)
           || partPaths.contains(path)
           || ComposeFileNames.MAIN.contains(name)
@@ -114,7 +119,9 @@ final class ComposeFolder {
     ComposeProject project =
         ProjectReader.read(snapshot, projectFolder(paths), effectiveEnvironment, paths);
     boolean isCompose = paths.stream().anyMatch(path -> services(path).isPresent());
-    // A file that cannot be parsed shows no services, but its problems must still be reported.
+    // A file that cannot be parsed shows no services, but its problems must still be reported. Any
+    // problem counts for the default project; other files count only if they themselves cannot be
+    // parsed.
     boolean hasProblems =
         environment.equals("default")
             ? !project.problems().isEmpty()
@@ -129,6 +136,7 @@ final class ComposeFolder {
     return paths.equals(mainFiles()) ? folder : RepositoryPath.folder(paths.get(0));
   }
 
+  /** Whether a file has a service with an image, a build or a base service of its own. */
   private boolean runsSomething(String path) {
     return services(path).map(ConfigNode::entries).orElse(List.of()).stream()
         .anyMatch(service -> !isPartial(service.value()));
@@ -140,10 +148,10 @@ final class ComposeFolder {
     if (!fromEnvFile.isEmpty()) {
       return fromEnvFile;
     }
-    Optional<String> mainPaths = first(ComposeFileNames.MAIN);
-    return mainPaths.isEmpty()
+    Optional<String> mainPath = first(ComposeFileNames.MAIN);
+    return mainPath.isEmpty()
         ? List.of()
-        : Stream.concat(mainPaths.stream(), first(ComposeFileNames.OVERRIDE).stream()).toList();
+        : Stream.concat(mainPath.stream(), first(ComposeFileNames.OVERRIDE).stream()).toList();
   }
 
   private Optional<String> first(List<String> candidates) {
@@ -155,6 +163,7 @@ final class ComposeFolder {
 
   /** If two default files exist, Compose takes the first and only warns about the second. */
   private void reportIgnoredFiles(List<String> mainPaths, ProblemSink problems) {
+    // If COMPOSE_FILE in .env lists the files, Compose does not look for the default ones.
     if (!chosenFiles().isEmpty()) {
       return;
     }
@@ -253,6 +262,7 @@ final class ComposeFolder {
                     .isPresent());
   }
 
+  /** Whether a service only changes one of another file, because it does not say what to run. */
   private static boolean isPartial(ConfigNode service) {
     return Stream.of("image", "build", "extends").allMatch(key -> service.at(key).isEmpty());
   }

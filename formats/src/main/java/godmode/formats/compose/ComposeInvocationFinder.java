@@ -54,6 +54,7 @@ public final class ComposeInvocationFinder {
   /** The files that the first command with this file gives before it; empty if there is none. */
   List<String> filesBefore(String path) {
     return commands().stream()
+        // A command that begins with the file has no files before it.
         .filter(files -> files.indexOf(path) > 0)
         .map(files -> files.subList(0, files.indexOf(path)))
         .findFirst()
@@ -121,6 +122,7 @@ public final class ComposeInvocationFinder {
    * The YAML files of a command, relative to its script or to the root; empty if one is missing.
    */
   private List<String> files(String command, String folder) {
+    // Other programs, such as kubectl, have an option -f too.
     if (!command.toLowerCase(Locale.ROOT).contains("compose") && !command.contains("stack")) {
       return List.of();
     }

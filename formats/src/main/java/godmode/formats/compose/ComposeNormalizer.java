@@ -81,6 +81,7 @@ final class ComposeNormalizer {
 
   /** The first file format has no {@code services} key: its top-level entries are the services. */
   private static boolean isFirstFormat(ConfigNode root) {
+    // The first format has no "version" either, and "apiVersion" marks a Kubernetes object.
     return root.at("services").isEmpty()
         && root.at("version").isEmpty()
         && root.at("apiVersion").isEmpty()
@@ -117,6 +118,7 @@ final class ComposeNormalizer {
   }
 
   private static ConfigNode service(ConfigNode written) {
+    // An empty service keeps its tag, because !reset and !override matter when files are merged.
     ConfigNode service =
         written.isMapping()
             ? written
@@ -149,7 +151,7 @@ final class ComposeNormalizer {
     return value.isScalar() && !value.quoted()
         ? GoNumbers.printed(value.written())
             .filter(text -> !text.equals(value.written()))
-            .map(text -> ConfigNode.scalar(value.place(), text, true))
+            .map(text -> ConfigNode.scalar(value.place(), text, /* quoted= */ true))
             .orElse(value)
         : value;
   }
@@ -170,12 +172,13 @@ final class ComposeNormalizer {
         SourceLocation valuePlace =
             new SourceLocation(start.file(), start.line(), start.column() + equalsIndex + 1);
         ConfigNode pairValue =
-            ConfigNode.scalar(valuePlace, written.substring(equalsIndex + 1), true);
+            ConfigNode.scalar(valuePlace, written.substring(equalsIndex + 1), /* quoted= */ true);
         entries.add(
             new ConfigNode.Entry(written.substring(0, equalsIndex).strip(), start, pairValue));
       } else if (item.isScalar()) {
         entries.add(
-            new ConfigNode.Entry(written.strip(), start, ConfigNode.scalar(start, "", false)));
+            new ConfigNode.Entry(
+                written.strip(), start, ConfigNode.scalar(start, "", /* quoted= */ false)));
       } else {
         item.entries().forEach(entries::add);
       }
@@ -195,7 +198,9 @@ final class ComposeNormalizer {
               name ->
                   entries.add(
                       new ConfigNode.Entry(
-                          name, item.place(), ConfigNode.scalar(item.place(), "", false))));
+                          name,
+                          item.place(),
+                          ConfigNode.scalar(item.place(), "", /* quoted= */ false))));
     }
     return ConfigNode.mapping(value.place(), entries).withTag(value.tag());
   }

@@ -57,10 +57,14 @@ public final class ComposeProjectFinder {
     Set<String> projectKeys = new HashSet<>();
     projects.removeIf(
         project -> !projectKeys.add(project.environment() + realPaths(project, snapshot)));
+    // A project whose first file another project reads is part of that one. A main file that is
+    // only extended or overlaid still runs by itself.
     projects.removeIf(
         project ->
             includedFiles.contains(project.files().get(0))
                 || (!isMain(project) && secondaryFiles.contains(project.files().get(0))));
+    // Lists in scripts only add stages to known projects, so the scripts are not searched without
+    // any.
     if (!projects.isEmpty()) {
       invocations.assignedLists().forEach(paths -> addStage(paths, snapshot, projects));
     }
@@ -81,6 +85,8 @@ public final class ComposeProjectFinder {
     }
     for (String path : paths) {
       String stage = ComposeFileNames.environmentOfAny(RepositoryPath.name(path));
+      // Only stages that are deployed get a project this way, and only from a file that no project
+      // reads yet.
       if (List.of("production", "staging").contains(stage)
           && projects.stream().noneMatch(it -> it.files().contains(path))) {
         projects.add(ProjectReader.read(snapshot, folder, stage, paths));
@@ -97,6 +103,8 @@ public final class ComposeProjectFinder {
   /** Compose files also have names such as {@code kafka_cluster.yml}. */
   private static boolean isComposeByContent(SourceFile file) {
     return FileTypes.mayBeYaml(file)
+        // Folders of tools, such as .github, are skipped unless the user named the file on the
+        // command line.
         && (file.isExplicit() || !ComposeFileNames.isHidden(file.folder()))
         && file.text().filter(ComposeProjectFinder::hasServices).isPresent()
         && YamlReader.probe(file).roots().stream()
@@ -110,6 +118,10 @@ public final class ComposeProjectFinder {
     return firstIndex >= 0 && SERVICES.matcher(text).find(firstIndex);
   }
 
+  /**
+   * Whether a project's first file is one that Compose loads by default, such as {@code
+   * compose.yaml}.
+   */
   private static boolean isMain(ComposeProject project) {
     return ComposeFileNames.MAIN.contains(RepositoryPath.name(project.files().get(0)));
   }

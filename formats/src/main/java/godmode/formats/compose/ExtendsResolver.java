@@ -38,6 +38,13 @@ final class ExtendsResolver {
         });
   }
 
+  /**
+   * Merges a service over the one that it extends, if any.
+   *
+   * @param root the document of the file that defines the service
+   * @param path the path of that file
+   * @param chain the services that are being extended, each as its file's path and its name
+   */
   private ConfigNode service(ConfigNode service, ConfigNode root, String path, List<String> chain) {
     Optional<ConfigNode> base = service.at("extends");
     if (base.isEmpty()) {

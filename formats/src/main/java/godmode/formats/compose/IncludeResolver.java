@@ -61,6 +61,7 @@ final class IncludeResolver {
     inProgress.add(String.join(" ", paths));
   }
 
+  /** The existing files that one item of {@code include} names; each missing one is reported. */
   private List<String> paths(ConfigNode item, String folder) {
     List<ConfigNode> pathNodes = new ArrayList<>();
     ConfigNode path = item.isMapping() ? item.at("path").orElse(item) : item;
@@ -92,6 +93,7 @@ final class IncludeResolver {
     Optional<ConfigNode> envFileNode = item.at("env_file");
     List<ConfigNode> envFiles =
         envFileNode.map(node -> node.isSequence() ? node.items() : List.of(node)).orElse(List.of());
+    // An included project reads the .env file of its own folder unless env_file names others.
     if (envFileNode.isEmpty()) {
       includeVariables =
           ProjectReader.variables(state.snapshot(), RepositoryPath.join(projectFolder, ".env"));
@@ -133,7 +135,8 @@ final class IncludeResolver {
       Optional<ConfigNode.Entry> duplicate = existing.entry(entry.key());
       if (duplicate.isEmpty()) {
         entries.add(entry);
-        // The same definition can be included twice, which is no conflict.
+        // The same definition can be included twice, which is no conflict. Only conflicts between
+        // services are reported; otherwise the existing entry silently stays.
       } else if (section.equals("services")
           && !duplicate.get().keyPlace().equals(entry.keyPlace())) {
         state.problem(
