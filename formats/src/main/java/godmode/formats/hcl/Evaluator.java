@@ -9,7 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Evaluates expressions as Terraform does before it asks a provider; the rest is unknown. */
+/**
+ * Evaluates expressions as Terraform does before it asks a provider; the rest is unknown.
+ *
+ * <p>With {@link Typing#STRICT}, types are checked and converted as in current Terraform. With
+ * {@link Typing#TEXTUAL}, as for CloudFormation and Terraform 0.11, scalars are just texts and no
+ * type is checked. A {@link Span} named {@code at} is the place of the expression in its file.
+ */
 public final class Evaluator {
   /** A key and value of a collection, as loops see them. */
   public record Element(Value key, Value value) {}
@@ -75,6 +81,7 @@ public final class Evaluator {
     } else if (expression instanceof Expression.For loop) {
       return loop(loop);
     }
+    // Only a plain variable is left, which is a traversal without steps.
     return traversal(expression, List.of(), expression.span());
   }
 
@@ -120,6 +127,8 @@ public final class Evaluator {
     if (boundValue != null) {
       return follow(boundValue, steps, at);
     }
+    // The scope gets the names of the reference, without its indexes. Only an index directly after
+    // the first name counts as a name.
     List<String> path = new ArrayList<>(List.of(variable.name()));
     for (Step step : steps) {
       if (step instanceof Expression.Field field) {
@@ -144,6 +153,7 @@ public final class Evaluator {
       } else if (step instanceof Expression.Index index) {
         value = index(value, evaluate(index.key()), at);
       } else if (!value.isKnown()) {
+        // This step is a splat, whose result has an unknown type if its owner is unknown.
         value = value.withType(Type.UNKNOWN);
       } else {
         // A splat applies the following steps to each item: [*] all of them, and .* only the
@@ -165,6 +175,8 @@ public final class Evaluator {
     if (owner.kind() == Value.Kind.SET && typing == Typing.STRICT) {
       return Value.error(at, "a set has no index");
     }
+    // The scope may learn from an operation on an unknown value, such as which workspace names are
+    // compared.
     if (!key.isKnown()) {
       scope.undecided("[]", List.of(owner, key), at);
     }
@@ -189,6 +201,7 @@ public final class Evaluator {
     if (typing == Typing.TEXTUAL || !owner.isList() || owner.type().kind() == Type.Kind.TUPLE) {
       return tuple;
     }
+    // The element type cannot be derived if there is no item, or the owner's own type is unknown.
     return results.isEmpty() || !owner.type().isCollection()
         ? tuple.withType(Type.UNKNOWN)
         : new Conversion(budget).convert(tuple, Type.collection(Type.Kind.LIST, Type.ANY));
@@ -199,7 +212,8 @@ public final class Evaluator {
     Optional<Boolean> isTrue = condition.flag().or(() -> legacyFlag(condition));
     if (isTrue.isPresent()) {
       Value chosen = evaluate(isTrue.get() ? conditional.then() : conditional.otherwise());
-      // No other result changes a string, so it need not be evaluated.
+      // Terraform converts the chosen result to a type that the other one fits, too. That cannot
+      // change a string or an unknown value, so the other result need not be evaluated.
       return typing == Typing.TEXTUAL || !chosen.isKnown() || chosen.kind() == Value.Kind.STRING
           ? chosen
           : unified(chosen, isTrue.get() ? conditional.otherwise() : conditional.then());
@@ -227,10 +241,12 @@ public final class Evaluator {
     // A reference that fails, such as list[0] of an empty list, has no type to unify with.
     boolean failsWithoutType =
         alternativeValue.kind() == Value.Kind.ERROR && alternative instanceof Expression.Traversal;
+    // The type "any" is that of a plain null, which fits every type.
     if (failsWithoutType || alternativeValue.type().equals(Type.ANY)) {
       return chosen;
     }
     Conversion conversion = new Conversion(budget);
+    // If the chosen result is a plain null, it takes the type of the other.
     return chosen.type().equals(Type.ANY)
         ? conversion.convert(chosen, alternativeValue.type())
         : conversion.unified(chosen, List.of(chosen, alternativeValue));
@@ -265,11 +281,14 @@ public final class Evaluator {
       return Functions.undetermined(loop.span(), List.of(collection)).derivedFrom(List.of(body));
     }
     List<Value> values = new ArrayList<>();
+    // These are the conditions and keys whose values are unknown; one makes the whole result
+    // unknown.
     List<Value> undecided = new ArrayList<>();
     Map<String, List<Value>> valuesByKey = new LinkedHashMap<>();
     for (Element element : elements(collection)) {
       Evaluator inner = with(loop.keyName(), element.key()).with(loop.valueName(), element.value());
       Optional<Value> condition = loop.condition().map(inner::evaluate);
+      // An element with an unknown condition is evaluated too, for what its value refers to.
       if (condition.flatMap(Value::flag).orElse(true)) {
         condition.filter(test -> test.flag().isEmpty()).ifPresent(undecided::add);
         Value value = inner.evaluate(loop.value());
@@ -287,6 +306,7 @@ public final class Evaluator {
     if (loop.key().isEmpty()) {
       return Value.list(loop.span(), values);
     }
+    // Terraform rejects duplicate keys, unless "..." groups their values.
     if (!loop.groups() && valuesByKey.size() < values.size() && typing == Typing.STRICT) {
       return Value.error(loop.span(), "two items have the same key").derivedFrom(values);
     }
@@ -314,6 +334,7 @@ public final class Evaluator {
       return can(call.arguments().get(0), at);
     }
     List<Value> arguments = evaluateAll(call.arguments());
+    // In f(list...), the items of the last argument become arguments.
     if (call.expands()) {
       Value last = arguments.get(arguments.size() - 1);
       if (!last.isList()) {
@@ -350,6 +371,7 @@ public final class Evaluator {
     return isReference(expression) ? value.kind() == Value.Kind.ERROR : hasError(value);
   }
 
+  /** Whether an expression only names an existing value. A splat computes a new list. */
   private static boolean isReference(Expression expression) {
     return expression instanceof Expression.Variable
         || (expression instanceof Expression.Traversal traversal
@@ -357,6 +379,8 @@ public final class Evaluator {
   }
 
   private boolean hasError(Value value) {
+    // The parts need no search if all are known. Nor are those of a resource searched, because an
+    // error in one argument does not fail the expressions that use the resource.
     if (value.isFullyKnown() || value.isOfResource()) {
       return value.kind() == Value.Kind.ERROR;
     }

@@ -35,27 +35,31 @@ final class ExpressionParser {
   }
 
   private Expression conditional(boolean multiline) {
-    Expression condition = binary(0, multiline);
+    Expression condition = binary(/* weakestLevel= */ 0, multiline);
     cursor.skip(multiline);
     if (!cursor.take("?")) {
       return condition;
     }
-    Expression then = expression(true);
+    Expression then = expression(/* multiline= */ true);
     cursor.expect(":");
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     Expression otherwise = expression(multiline);
     return new Expression.Conditional(between(condition, otherwise), condition, then, otherwise);
   }
 
+  /**
+   * Parses operators whose precedence, as an index into {@link #OPERATORS}, is at least the given
+   * one.
+   */
   private Expression binary(int weakestLevel, boolean multiline) {
     Expression left = unary(multiline);
     for (int level = OPERATORS.size() - 1; level >= weakestLevel; level--) {
       cursor.skip(multiline);
       for (String sign : OPERATORS.get(level)) {
         if (cursor.take(sign)) {
-          cursor.skip(true);
+          cursor.skip(/* lineBreaks= */ true);
           Expression right = binary(level + 1, multiline);
-          left = new Call(between(left, right), sign, List.of(left, right), false);
+          left = new Call(between(left, right), sign, List.of(left, right), /* expands= */ false);
           level++; // the same level may follow again
           break;
         }
@@ -77,7 +81,7 @@ final class ExpressionParser {
       cursor.offset++;
       Expression operand = cursor.nested(() -> unary(multiline));
       Span span = new Span(cursor.place(from), operand.span().end());
-      return new Call(span, sign == '!' ? "!" : "negate", List.of(operand), false);
+      return new Call(span, sign == '!' ? "!" : "negate", List.of(operand), /* expands= */ false);
     }
     Expression base = primary();
     List<Expression.Step> steps = new ArrayList<>();
@@ -90,28 +94,36 @@ final class ExpressionParser {
         : new Expression.Traversal(new Span(cursor.place(from), cursor.place(end)), base, steps);
   }
 
+  /** Adds the next attribute access, index or splat; returns false if none follows. */
   private boolean step(List<Expression.Step> steps) {
     // The "..." that expands an argument or groups values is no attribute access.
     if (cursor.take("[")) {
-      cursor.skip(true);
+      cursor.skip(/* lineBreaks= */ true);
       steps.add(
-          cursor.take("*") ? new Expression.Splat(false) : new Expression.Index(expression(true)));
+          cursor.take("*")
+              ? new Expression.Splat(/* fieldsOnly= */ false)
+              : new Expression.Index(expression(/* multiline= */ true)));
       cursor.expect("]");
     } else if (cursor.sees("...") || !cursor.take(".")) {
       return false;
     } else if (cursor.take("*")) {
-      steps.add(new Expression.Splat(true));
+      steps.add(new Expression.Splat(/* fieldsOnly= */ true));
+      // Old Terraform versions write the index [0] as .0.
     } else if (Cursor.isDigit(cursor.peek())) {
       int from = cursor.offset;
       digits();
       steps.add(new Expression.Index(numberSince(from)));
     } else {
-      cursor.skip(true);
+      cursor.skip(/* lineBreaks= */ true);
       steps.add(new Expression.Field(cursor.name()));
     }
     return true;
   }
 
+  /**
+   * Parses an operand without the accesses after it. In the methods below, {@code from} is the
+   * offset at which it begins.
+   */
   private Expression primary() {
     int from = cursor.offset;
     if (cursor.peek() == '"') {
@@ -119,7 +131,7 @@ final class ExpressionParser {
     } else if (cursor.sees("<<")) {
       return TemplateParser.heredoc(cursor, this);
     } else if (cursor.take("(")) {
-      Expression inner = expression(true);
+      Expression inner = expression(/* multiline= */ true);
       cursor.expect(")");
       return inner;
     } else if (cursor.take("[")) {
@@ -142,7 +154,7 @@ final class ExpressionParser {
     }
     String name = cursor.text.substring(from, cursor.offset);
     Span span = cursor.since(from);
-    cursor.skip(false);
+    cursor.skip(/* lineBreaks= */ false);
     if (cursor.take("(")) {
       return call(from, name);
     }
@@ -160,8 +172,10 @@ final class ExpressionParser {
   private Expression call(int from, String name) {
     List<Expression> arguments = new ArrayList<>();
     boolean expands = false;
-    for (cursor.skip(true); !cursor.take(")"); cursor.skip(true)) {
-      arguments.add(expression(true));
+    for (cursor.skip(/* lineBreaks= */ true);
+        !cursor.take(")");
+        cursor.skip(/* lineBreaks= */ true)) {
+      arguments.add(expression(/* multiline= */ true));
       expands = cursor.take("...");
       separator(")");
     }
@@ -169,7 +183,7 @@ final class ExpressionParser {
   }
 
   private void separator(String closing) {
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     if (!cursor.take(",") && !cursor.sees(closing)) {
       throw cursor.error("expected ',' or '" + closing + "'");
     }
@@ -203,27 +217,27 @@ final class ExpressionParser {
   }
 
   private Expression tuple(int from) {
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     if (cursor.takeWord("for")) {
       return forExpression(from, "]");
     }
     List<Expression> items = new ArrayList<>();
-    for (; !cursor.take("]"); cursor.skip(true)) {
-      items.add(expression(true));
+    for (; !cursor.take("]"); cursor.skip(/* lineBreaks= */ true)) {
+      items.add(expression(/* multiline= */ true));
       separator("]");
     }
     return new Expression.Tuple(cursor.since(from), items);
   }
 
   private Expression mapping(int from) {
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     if (cursor.takeWord("for")) {
       return forExpression(from, "}");
     }
     List<Expression.Pair> pairs = new ArrayList<>();
-    for (; !cursor.take("}"); cursor.skip(true)) {
+    for (; !cursor.take("}"); cursor.skip(/* lineBreaks= */ true)) {
       boolean startsWithName = cursor.seesName();
-      Expression key = expression(false);
+      Expression key = expression(/* multiline= */ false);
       // A bare key is the name itself; only a key in parentheses refers to a variable.
       if (startsWithName && key instanceof Expression.Variable name) {
         key = literal(Value.of(name.span(), name.name()));
@@ -231,9 +245,9 @@ final class ExpressionParser {
       if (!cursor.take("=") && !cursor.take(":")) {
         throw cursor.error("expected '='");
       }
-      cursor.skip(true);
-      pairs.add(new Expression.Pair(key, expression(false)));
-      cursor.skip(true);
+      cursor.skip(/* lineBreaks= */ true);
+      pairs.add(new Expression.Pair(key, expression(/* multiline= */ false)));
+      cursor.skip(/* lineBreaks= */ true);
       cursor.take(",");
     }
     return new Expression.Mapping(cursor.since(from), pairs);
@@ -241,17 +255,17 @@ final class ExpressionParser {
 
   /** Parses what follows the keyword {@code for}, up to the end of the collection. */
   Loop loop() {
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     String keyName = "";
     String valueName = cursor.name();
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     if (cursor.take(",")) {
-      cursor.skip(true);
+      cursor.skip(/* lineBreaks= */ true);
       keyName = valueName;
       valueName = cursor.name();
     }
     cursor.expect("in");
-    return new Loop(keyName, valueName, expression(true));
+    return new Loop(keyName, valueName, expression(/* multiline= */ true));
   }
 
   private Expression forExpression(int from, String closing) {
@@ -260,14 +274,14 @@ final class ExpressionParser {
     Optional<Expression> keyExpression = Optional.empty();
     // Braces build a map, whose entries are written as key => value.
     if (closing.equals("}")) {
-      keyExpression = Optional.of(expression(true));
+      keyExpression = Optional.of(expression(/* multiline= */ true));
       cursor.expect("=>");
     }
-    Expression value = expression(true);
+    Expression value = expression(/* multiline= */ true);
     boolean groups = cursor.take("...");
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     Optional<Expression> condition =
-        cursor.takeWord("if") ? Optional.of(expression(true)) : Optional.empty();
+        cursor.takeWord("if") ? Optional.of(expression(/* multiline= */ true)) : Optional.empty();
     cursor.expect(closing);
     return new Expression.For(
         cursor.since(from),

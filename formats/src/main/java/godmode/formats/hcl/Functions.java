@@ -11,7 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Operators, and Terraform's functions on numbers, truth values and types. */
+/**
+ * Operators, and Terraform's functions on numbers, truth values and types.
+ *
+ * <p>{@code require} and {@code required} end a call whose arguments do not fit; its result is then
+ * unknown or an error. {@link Typing#STRICT} follows the type rules of current Terraform, while
+ * {@link Typing#TEXTUAL} treats scalars as texts and is lenient.
+ */
 public final class Functions {
   /** Functions whose work does not grow with their arguments. */
   private static final Set<String> CONSTANT_TIME =
@@ -79,16 +85,20 @@ public final class Functions {
       case ">" -> arguments.result(arguments.number(0) > arguments.number(1));
       case "<=" -> arguments.result(arguments.number(0) <= arguments.number(1));
       case ">=" -> arguments.result(arguments.number(0) >= arguments.number(1));
-      case "==" -> compare(arguments, true);
-      case "!=" -> compare(arguments, false);
+      case "==" -> compare(arguments, /* wantsEqual= */ true);
+      case "!=" -> compare(arguments, /* wantsEqual= */ false);
       case "negate" -> arguments.result(-arguments.number(0));
       case "!" -> arguments.result(!required(arguments.flag(arguments.get(0))));
-      case "&&" -> arguments.result(!anyEquals(arguments, operands(arguments), false));
-      case "||" -> arguments.result(anyEquals(arguments, operands(arguments), true));
+      case "&&" ->
+          arguments.result(!anyEquals(arguments, operands(arguments), /* wanted= */ false));
+      case "||" -> arguments.result(anyEquals(arguments, operands(arguments), /* wanted= */ true));
       case "alltrue" ->
-          arguments.result(!anyEquals(arguments, nullAsFalse(arguments, arguments.list(0)), false));
+          arguments.result(
+              !anyEquals(
+                  arguments, nullAsFalse(arguments, arguments.list(0)), /* wanted= */ false));
       case "anytrue" ->
-          arguments.result(anyEquals(arguments, nullAsFalse(arguments, arguments.list(0)), true));
+          arguments.result(
+              anyEquals(arguments, nullAsFalse(arguments, arguments.list(0)), /* wanted= */ true));
       case "abs" -> arguments.result(Math.abs(arguments.number(0)));
       case "ceil" -> arguments.result(Math.ceil(arguments.number(0)));
       case "floor" -> arguments.result(Math.floor(arguments.number(0)));
@@ -150,6 +160,7 @@ public final class Functions {
         rounded(arguments.list(0).stream().mapToDouble(Functions::number).sum()));
   }
 
+  /** Converts the argument to a scalar type. Null stays null, and only takes that type. */
   private static Value scalar(Arguments arguments, Type type, Supplier<Value> conversion) {
     return arguments.get(0).isNull() ? arguments.get(0).withType(type) : conversion.get();
   }
@@ -158,6 +169,7 @@ public final class Functions {
     return arguments.result(required(arguments.flag(arguments.get(0))));
   }
 
+  /** The operands of a logical operator. Under Terraform's type rules, null counts as false. */
   private static List<Value> operands(Arguments arguments) {
     return arguments.typing() == Typing.STRICT
         ? nullAsFalse(arguments, arguments.all())
@@ -190,6 +202,10 @@ public final class Functions {
         .derivedFrom(arguments.all());
   }
 
+  /**
+   * The first argument that is neither null nor an empty string, in the type that all arguments
+   * have in common.
+   */
   private static Value coalesce(Arguments arguments) {
     Value first =
         required(

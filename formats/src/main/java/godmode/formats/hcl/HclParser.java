@@ -41,7 +41,7 @@ public final class HclParser {
   /** Parses a text that is one expression, such as a type in JSON; unknown if it is malformed. */
   public static Expression expression(SourceLocation start, String text) {
     try {
-      return new HclParser(start, text).expressions.expression(true);
+      return new HclParser(start, text).expressions.expression(/* multiline= */ true);
     } catch (Cursor.SyntaxError e) {
       Span span = Span.at(start);
       return new Expression.Literal(span, Value.unknown(span, "the expression is malformed"));
@@ -52,7 +52,9 @@ public final class HclParser {
     List<Body.Attribute> attributes = new ArrayList<>();
     List<Body.Block> blocks = new ArrayList<>();
     boolean isErrorReported = false;
-    for (cursor.skip(true); !cursor.atEnd(); cursor.skip(true)) {
+    for (cursor.skip(/* lineBreaks= */ true);
+        !cursor.atEnd();
+        cursor.skip(/* lineBreaks= */ true)) {
       int itemStart = cursor.offset;
       try {
         parseAttributeOrBlock(attributes, blocks);
@@ -81,7 +83,9 @@ public final class HclParser {
   private Body parseBlockBody() {
     List<Body.Attribute> attributes = new ArrayList<>();
     List<Body.Block> blocks = new ArrayList<>();
-    for (cursor.skip(true); !cursor.take("}"); cursor.skip(true)) {
+    for (cursor.skip(/* lineBreaks= */ true);
+        !cursor.take("}");
+        cursor.skip(/* lineBreaks= */ true)) {
       if (cursor.atEnd()) {
         throw cursor.error("expected '}'");
       }
@@ -93,10 +97,11 @@ public final class HclParser {
   private void parseAttributeOrBlock(List<Body.Attribute> attributes, List<Body.Block> blocks) {
     SourceLocation location = cursor.place(cursor.offset);
     String name = label();
-    cursor.skip(false);
+    cursor.skip(/* lineBreaks= */ false);
     if (cursor.take("=")) {
-      attributes.add(new Body.Attribute(name, location, expressions.expression(false)));
-      cursor.skip(false);
+      attributes.add(
+          new Body.Attribute(name, location, expressions.expression(/* multiline= */ false)));
+      cursor.skip(/* lineBreaks= */ false);
       cursor.take(","); // Terraform 0.11 allowed it
       return;
     }
@@ -106,7 +111,7 @@ public final class HclParser {
         throw cursor.error("expected '=' or '{'");
       }
       labels.add(label());
-      cursor.skip(false);
+      cursor.skip(/* lineBreaks= */ false);
     }
     blocks.add(new Body.Block(name, labels, location, cursor.nested(this::parseBlockBody)));
   }

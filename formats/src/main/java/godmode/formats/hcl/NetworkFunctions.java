@@ -39,6 +39,7 @@ final class NetworkFunctions {
 
   /** Empty for other functions, and for IPv6. */
   static Optional<Value> apply(String name, Arguments arguments) {
+    // Only an IPv6 address contains a colon.
     if (!name.startsWith("cidr") || arguments.text(0).contains(":")) {
       return Optional.empty();
     }
@@ -95,6 +96,8 @@ final class NetworkFunctions {
       Network subnetOfThisSize = firstSubnet(network, wholeNumber(arguments, i));
       long start = firstFreeAddress + Math.floorMod(-firstFreeAddress, subnetOfThisSize.size());
       firstFreeAddress = start + subnetOfThisSize.size();
+      // Terraform requires each subnet to be smaller than the network, and all of them to fit into
+      // it.
       require(
           subnetOfThisSize.length() > network.length()
               && firstFreeAddress <= network.first() + network.size());

@@ -7,7 +7,8 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Scope {
   /** A scope without names, for files that may only hold constants. */
-  Scope EMPTY = (path, at) -> new Found(Value.unknown(at, path.get(0) + " has no value"), 1);
+  Scope EMPTY =
+      (path, at) -> new Found(Value.unknown(at, path.get(0) + " has no value"), /* names= */ 1);
 
   /**
    * The value that the beginning of a reference resolves to.

@@ -19,16 +19,19 @@ public final class ServerConfigBlockParser {
   /** The body of a file; empty if it is nested too deeply. */
   public static Body parse(SourceLocation start, String text) {
     try {
-      return new ServerConfigBlockParser(new Cursor(start, text)).body(true);
+      return new ServerConfigBlockParser(new Cursor(start, text)).body(/* isFile= */ true);
     } catch (Cursor.SyntaxError e) {
       return Body.EMPTY;
     }
   }
 
+  /** Parses up to the end of the file, or else up to the closing brace of a block. */
   private Body body(boolean isFile) {
     List<Body.Attribute> attributes = new ArrayList<>();
     List<Body.Block> blocks = new ArrayList<>();
-    for (cursor.skip(true); !cursor.atEnd() && (isFile || !cursor.take("}")); cursor.skip(true)) {
+    for (cursor.skip(/* lineBreaks= */ true);
+        !cursor.atEnd() && (isFile || !cursor.take("}"));
+        cursor.skip(/* lineBreaks= */ true)) {
       if (cursor.seesName() || cursor.peek() == '"') {
         parseAttributeOrBlock(attributes, blocks);
         // Any other line, such as a template directive, is skipped.
@@ -42,16 +45,18 @@ public final class ServerConfigBlockParser {
   private void parseAttributeOrBlock(List<Body.Attribute> attributes, List<Body.Block> blocks) {
     SourceLocation location = cursor.place(cursor.offset);
     String name = cursor.peek() == '"' ? quoted() : key();
-    cursor.skip(false);
+    cursor.skip(/* lineBreaks= */ false);
     boolean hasAssignmentSign = cursor.take("=") || cursor.take(":");
     List<String> labels = new ArrayList<>();
-    cursor.skip(false);
+    cursor.skip(/* lineBreaks= */ false);
     int valueStart = cursor.offset;
-    for (; !hasAssignmentSign && cursor.peek() == '"'; cursor.skip(false)) {
+    // Quoted texts directly after the name are the labels of a block, as in listener "tcp".
+    for (; !hasAssignmentSign && cursor.peek() == '"'; cursor.skip(/* lineBreaks= */ false)) {
       labels.add(quoted());
     }
     if (opensBlock()) {
-      blocks.add(new Body.Block(name, labels, location, cursor.nested(() -> body(false))));
+      blocks.add(
+          new Body.Block(name, labels, location, cursor.nested(() -> body(/* isFile= */ false))));
     } else if (!labels.isEmpty()) {
       // Without a block, the quoted text is a value whose "=" was omitted.
       attributes.add(new Body.Attribute(name, location, text(valueStart, labels.get(0))));
@@ -67,15 +72,20 @@ public final class ServerConfigBlockParser {
     return !cursor.sees("{{") && !cursor.sees("{%") && cursor.take("{");
   }
 
-  /** Objects in a list become blocks of the list's name. */
+  /**
+   * Parses a list. Objects in it become blocks of the list's name. The closing brace of the
+   * surrounding block ends a list that is not closed.
+   */
   private Expression list(int listStart, String name, List<Body.Block> blocks) {
     List<Expression> items = new ArrayList<>();
-    for (cursor.skip(true);
+    for (cursor.skip(/* lineBreaks= */ true);
         !cursor.atEnd() && !cursor.take("]") && !cursor.sees("}");
-        cursor.skip(true)) {
+        cursor.skip(/* lineBreaks= */ true)) {
       SourceLocation location = cursor.place(cursor.offset);
       if (opensBlock()) {
-        blocks.add(new Body.Block(name, List.of(), location, cursor.nested(() -> body(false))));
+        blocks.add(
+            new Body.Block(
+                name, List.of(), location, cursor.nested(() -> body(/* isFile= */ false))));
       } else if (!cursor.take(",") && !cursor.take(";")) {
         items.add(scalar());
       }

@@ -36,6 +36,7 @@ final class SetOrder {
     if (!distinct.stream().allMatch(Value::isFullyKnown)) {
       return distinct;
     }
+    // The sort keys of an item: its number, or 0 if it is none, and its text or serialized form.
     record Keyed(Value value, double number, String text) {}
     return distinct.stream()
         .map(
@@ -54,6 +55,7 @@ final class SetOrder {
 
   /** Terraform orders structures by the text from which it computes their hashes. */
   private static String serialized(Value value) {
+    // Terraform puts tuples and objects in angle brackets, and omits the keys of an object.
     boolean isCollection = value.type().isCollection();
     return switch (value.kind()) {
       case BOOL -> value.flag().orElseThrow() ? "T" : "F";

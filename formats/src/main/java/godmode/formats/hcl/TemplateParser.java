@@ -11,6 +11,11 @@ import java.util.Optional;
 final class TemplateParser {
   private final Cursor cursor;
   private final ExpressionParser expressions;
+
+  /**
+   * Whether the template is a quoted string, in which backslashes escape and a line break is an
+   * error.
+   */
   private final boolean isQuoted;
 
   /** The offset at which the text of a heredoc or file ends. */
@@ -37,18 +42,22 @@ final class TemplateParser {
   static Expression quoted(Cursor cursor, ExpressionParser expressions) {
     int quoteOffset = cursor.offset++;
     List<Expression> parts =
-        new TemplateParser(cursor, expressions, true, cursor.text.length(), 0).partsUntilEnd();
+        new TemplateParser(
+                cursor, expressions, /* quoted= */ true, cursor.text.length(), /* indent= */ 0)
+            .partsUntilEnd();
     if (!cursor.take("\"")) {
       throw cursor.error("the string is not closed");
     }
-    return joined(cursor.since(quoteOffset), parts, true);
+    return joined(cursor.since(quoteOffset), parts, /* isLiteral= */ true);
   }
 
   /** Parses the entire text of the cursor as a template, as {@code templatefile} does. */
   static Expression whole(Cursor cursor, ExpressionParser expressions) {
     List<Expression> parts =
-        new TemplateParser(cursor, expressions, false, cursor.text.length(), 0).partsUntilEnd();
-    return joined(cursor.since(0), parts, false);
+        new TemplateParser(
+                cursor, expressions, /* quoted= */ false, cursor.text.length(), /* indent= */ 0)
+            .partsUntilEnd();
+    return joined(cursor.since(0), parts, /* isLiteral= */ false);
   }
 
   /**
@@ -84,10 +93,11 @@ final class TemplateParser {
     cursor.offset = textStart;
     try {
       List<Expression> parts =
-          new TemplateParser(cursor, expressions, false, limit, indent).partsUntilEnd();
+          new TemplateParser(cursor, expressions, /* quoted= */ false, limit, indent)
+              .partsUntilEnd();
       SourceLocation start = cursor.place(textStart);
       start = new SourceLocation(start.file(), start.line(), start.column() + indent);
-      return joined(new Span(start, cursor.place(limit)), parts, false);
+      return joined(new Span(start, cursor.place(limit)), parts, /* isLiteral= */ false);
     } finally {
       cursor.offset = Math.max(cursor.offset, markerLineEnd);
     }
@@ -136,7 +146,7 @@ final class TemplateParser {
       }
       closingKeyword = "";
       if (opensInterpolation) {
-        parts.add(expressions.expression(true));
+        parts.add(expressions.expression(/* multiline= */ true));
         readClosingBrace();
       } else if (!opensDirective || !parseDirective(parts)) {
         return parts;
@@ -145,23 +155,23 @@ final class TemplateParser {
   }
 
   private void readClosingBrace() {
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     trimsNext = cursor.take("~");
     cursor.expect("}");
   }
 
   /** Adds a conditional or a loop; false if the directive ends one instead. */
   private boolean parseDirective(List<Expression> parts) {
-    cursor.skip(true);
+    cursor.skip(/* lineBreaks= */ true);
     int keywordStart = cursor.offset;
     String keyword = cursor.name();
     if (keyword.equals("if")) {
-      Expression condition = expressions.expression(true);
+      Expression condition = expressions.expression(/* multiline= */ true);
       Expression then = branch();
       Expression otherwise =
           closingKeyword.equals("else")
               ? partsUntilDirective()
-              : joined(cursor.since(keywordStart), List.of(), false);
+              : joined(cursor.since(keywordStart), List.of(), /* isLiteral= */ false);
       requireClosingKeyword("endif");
       parts.add(new Expression.Conditional(cursor.since(keywordStart), condition, then, otherwise));
     } else if (keyword.equals("for")) {
@@ -178,10 +188,10 @@ final class TemplateParser {
               loop.collection(),
               Optional.empty(),
               loopBody,
-              false,
+              /* groups= */ false,
               Optional.empty());
-      Expression separator = joined(span, List.of(), false);
-      parts.add(new Expression.Call(span, "join", List.of(separator, items), false));
+      Expression separator = joined(span, List.of(), /* isLiteral= */ false);
+      parts.add(new Expression.Call(span, "join", List.of(separator, items), /* expands= */ false));
     } else {
       readClosingBrace();
       closingKeyword = keyword;
@@ -200,9 +210,10 @@ final class TemplateParser {
     List<Expression> parts = cursor.nested(this::parts);
     Span span = cursor.since(branchStart);
     if (parts.size() == 1 && !isText(parts.get(0))) {
-      parts.add(joined(span, List.of(), false)); // Unlike "${x}", a branch is always text.
+      // Unlike "${x}", a branch is always text, which an added empty text enforces.
+      parts.add(joined(span, List.of(), /* isLiteral= */ false));
     }
-    return joined(span, parts, false);
+    return joined(span, parts, /* isLiteral= */ false);
   }
 
   private void requireClosingKeyword(String keyword) {
@@ -215,6 +226,7 @@ final class TemplateParser {
   private String text() {
     StringBuilder text = new StringBuilder();
     while (cursor.offset < limit) {
+      // At the start of each line of a <<- heredoc, the common indent is dropped.
       if (indent > 0 && cursor.text.charAt(cursor.offset - 1) == '\n') {
         for (int i = 0; i < indent && (cursor.peek() == ' ' || cursor.peek() == '\t'); i++) {
           cursor.offset++;
@@ -229,6 +241,7 @@ final class TemplateParser {
       } else if (isQuoted && c == '\\') {
         escape(text);
       } else {
+        // A Windows line ending becomes a plain line feed.
         text.append(cursor.sees("\r\n") ? "" : String.valueOf(c));
         cursor.offset++;
       }

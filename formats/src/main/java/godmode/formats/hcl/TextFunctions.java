@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Terraform's functions on strings. */
+/**
+ * Terraform's functions on strings. {@code require} and {@code required} end a call whose arguments
+ * do not fit. The budget limits the work of an evaluation.
+ */
 final class TextFunctions {
 
   /**
@@ -50,7 +53,7 @@ final class TextFunctions {
                       .matcher(arguments.text(0))
                       .replaceAll(letter -> letter.group().toUpperCase(Locale.ROOT)));
           case "trimspace" -> arguments.result(arguments.text(0).strip());
-          case "chomp" -> arguments.result(trimmed(arguments.text(0), "", "\r\n"));
+          case "chomp" -> arguments.result(trimmed(arguments.text(0), /* leading= */ "", "\r\n"));
           case "trim" ->
               arguments.result(
                   trimmed(chargeSearchAndGetText(arguments), arguments.text(1), arguments.text(1)));
@@ -111,6 +114,10 @@ final class TextFunctions {
     return arguments.text(0);
   }
 
+  /**
+   * Removes all characters of the set {@code leading} from the start, and those of {@code trailing}
+   * from the end.
+   */
   private static String trimmed(String text, String leading, String trailing) {
     int from = 0;
     int to = text.length();
@@ -124,7 +131,7 @@ final class TextFunctions {
   }
 
   private static String baseName(String path) {
-    String name = trimmed(path, "", "/");
+    String name = trimmed(path, /* leading= */ "", "/");
     if (name.isEmpty()) {
       return path.isEmpty() ? "." : "/";
     }
@@ -188,6 +195,7 @@ final class TextFunctions {
    */
   private static Value format(Arguments call, List<Value> values) {
     String pattern = call.text(0);
+    // Scanning four characters of the format costs one unit of the budget.
     call.budget().spend(pattern.length() / 4);
     List<Value> parts = new ArrayList<>();
     Matcher verb = FORMAT_VERB.matcher(pattern);
@@ -204,6 +212,7 @@ final class TextFunctions {
         require(nextValueIndex < values.size());
         Value argument = values.get(nextValueIndex++);
         call.budget().spend(argument.weight());
+        // The verb %d accepts only whole numbers.
         if (verb.group().endsWith("d") && argument.isKnown()) {
           argument = call.result(required(argument.number().filter(n -> n == Math.rint(n))));
         }
@@ -274,6 +283,7 @@ final class TextFunctions {
             .derivedFrom(arguments.all());
     // Java reads POSIX classes such as [[:alpha:]] differently, and named groups would make the
     // result a map.
+    // Long texts are left out because matching them may be too slow.
     if (Math.max(text.length(), pattern.length()) > REGEX_TEXT_MAX
         || pattern.contains("[:")
         || pattern.contains("(?<")) {

@@ -55,6 +55,8 @@ public record Type(
   /** The constraint that an expression such as {@code list(string)} stands for. */
   public static Type of(Expression constraint, Evaluator evaluator) {
     evaluator.budget().spend(1);
+    // A constraint is a keyword such as string, or a call such as list(string); anything else
+    // accepts all values.
     if (constraint instanceof Expression.Variable keyword) {
       return switch (keyword.name()) {
         case "string" -> STRING;

@@ -37,6 +37,7 @@ final class Unification {
     } else if (kinds.contains(Kind.ANY)) {
       // With "any", only a single kind of scalar decides the type. Otherwise Terraform settles it
       // when it converts the values.
+      // Two kinds here are "any" and one scalar kind.
       return hasScalar && kinds.size() == 2
           ? types.stream().filter(Type::isScalar).findFirst()
           : Optional.of(Type.UNKNOWN);
@@ -50,7 +51,8 @@ final class Unification {
 
   private static Optional<Type> commonSequenceType(
       List<Type> types, Set<Kind> kinds, EvaluationBudget budget) {
-    // Which side of a set and a list is converted depends on more than their kinds.
+    // A set and a list with different element types are given up on, because which of them
+    // Terraform converts depends on more than their kinds.
     if (kinds.contains(Kind.SET) && kinds.size() > 1) {
       Set<Type> elementTypes = new HashSet<>();
       types.forEach(type -> elementTypes.addAll(type.parts()));
@@ -63,6 +65,7 @@ final class Unification {
     // Only tuples of equal length remain a tuple; other sequences become a list or a set.
     if (!types.stream()
         .allMatch(type -> type.kind() == Kind.TUPLE && type.items().size() == tupleLength)) {
+      // A tuple is converted to a set, but a set to a list.
       boolean isSet = kinds.contains(Kind.SET) && !kinds.contains(Kind.LIST);
       return commonCollectionType(isSet ? Kind.SET : Kind.LIST, types, budget);
     }
