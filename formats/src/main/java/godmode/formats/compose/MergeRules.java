@@ -28,6 +28,7 @@ final class MergeRules {
     List<ConfigNode.Entry> merged = new ArrayList<>(base.entries());
     for (ConfigNode.Entry entry : overlay.entries()) {
       Optional<ConfigNode> baseValue = base.at(entry.key());
+      // Each service is merged separately, because the rules for its keys use paths relative to it.
       ConfigNode value =
           baseValue.isPresent() && entry.key().equals("services")
               ? services(baseValue.get(), entry.value())
@@ -62,6 +63,7 @@ final class MergeRules {
       return Optional.empty();
     }
     if (overlay.tag().equals(OVERRIDE)) {
+      // The tag has served its purpose, so it is removed.
       return Optional.of(overlay.withTag(""));
     }
     if (overlay.isMapping()) {
@@ -110,15 +112,21 @@ final class MergeRules {
     return ConfigNode.sequence(base.place(), List.copyOf(items.values()));
   }
 
+  /**
+   * Returns what makes two items of a sequence the same: for ports their mapping, for volumes the
+   * path in the container, and otherwise their text.
+   */
   private static String identity(String path, ConfigNode item) {
     return switch (path) {
       case "ports" -> {
         List<ComposePort> ports = ComposePort.of(item);
+        // An invalid item has no ports.
         yield ports.isEmpty()
             ? item.written()
             : ports.stream().map(ComposePort::identity).collect(Collectors.joining(","));
       }
-      case "volumes" -> ComposeMount.of(item, "").map(ComposeMount::target).orElse(item.toString());
+      case "volumes" ->
+          ComposeMount.of(item, /* folder= */ "").map(ComposeMount::target).orElse(item.toString());
       default -> item.isMapping() ? item.toString() : item.written();
     };
   }

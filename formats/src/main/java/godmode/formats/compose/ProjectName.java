@@ -21,7 +21,13 @@ final class ProjectName {
 
   private ProjectName() {}
 
-  /** The variables, with the name among them if it is known. */
+  /**
+   * Returns the variables, with {@code PWD} and, if it is known, the project name among them.
+   *
+   * @param paths the Compose files of the project, the main one first
+   * @param folder the project's folder; empty for the root of the repository
+   * @param variables those of the {@code .env} file, which take precedence
+   */
   static Variables with(
       ProjectReadState state, List<String> paths, String folder, Variables variables) {
     Optional<ConfigNode> writtenName =
@@ -39,11 +45,13 @@ final class ProjectName {
                 folderName.isEmpty()
                     ? Optional.empty()
                     : Optional.of(
-                        ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), folderName, true)));
+                        ConfigNode.scalar(
+                            SourceLocation.startOf(paths.get(0)), folderName, /* quoted= */ true)));
     Map<String, ConfigNode> impliedVariables = new HashMap<>();
     name.ifPresent(value -> impliedVariables.put(VARIABLE, value));
     // Compose is usually started in the project's folder.
-    impliedVariables.put("PWD", ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), ".", true));
+    impliedVariables.put(
+        "PWD", ConfigNode.scalar(SourceLocation.startOf(paths.get(0)), ".", /* quoted= */ true));
     return variables.over(new Variables(impliedVariables));
   }
 

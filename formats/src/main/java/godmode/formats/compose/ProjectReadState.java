@@ -20,8 +20,12 @@ final class ProjectReadState {
   /** For each file, the folder that its paths are relative to. */
   private final Map<String, String> folders = new HashMap<>();
 
+  /** The paths of all YAML files that were read. */
   private final Set<String> files = new LinkedHashSet<>();
+
+  /** The paths of the files that another file names under {@code include}. */
   private final Set<String> included = new LinkedHashSet<>();
+
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
 
   ProjectReadState(RepositorySnapshot snapshot) {
@@ -57,8 +61,8 @@ final class ProjectReadState {
     return parsed;
   }
 
-  void problem(SourceLocation at, String what) {
-    problems.add(new ReadProblem(at, what));
+  void problem(SourceLocation at, String message) {
+    problems.add(new ReadProblem(at, message));
   }
 
   /** The Compose files that were read, in the order in which they were needed. */

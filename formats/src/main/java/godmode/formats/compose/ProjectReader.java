@@ -16,7 +16,10 @@ import java.util.Optional;
 final class ProjectReader {
   private final ProjectReadState state;
   private final IncludeResolver includes;
+
+  /** The project's folder, to which the paths in its files are relative. */
   private final String folder;
+
   private final Variables variables;
 
   ProjectReader(
@@ -32,7 +35,13 @@ final class ProjectReader {
     return new Variables(EnvExampleFile.read(snapshot, path, Variables.NONE));
   }
 
-  /** Reads a project of a folder. */
+  /**
+   * Reads a project of a folder.
+   *
+   * @param environment the deployment environment that the file names suggest, such as {@code
+   *     production}
+   * @param paths the Compose files in the order of merging
+   */
   static ComposeProject read(
       RepositorySnapshot snapshot, String folder, String environment, List<String> paths) {
     ProjectReadState state = new ProjectReadState(snapshot);
@@ -47,12 +56,12 @@ final class ProjectReader {
             .flatMap(value -> ShellWords.outsideBraces(value.written(), ',').stream())
             .map(String::strip)
             .toList();
-    Map<String, String> folders = state.folders();
+    Map<String, String> baseFolderByFile = state.folders();
     List<ComposeService> services = new ArrayList<>();
     for (ConfigNode.Entry entry : entries(root, "services")) {
       services.add(
           new ComposeService(
-              entry.key(), entry.keyPlace(), entry.value(), activeProfiles, folders));
+              entry.key(), entry.keyPlace(), entry.value(), activeProfiles, baseFolderByFile));
     }
     return new ComposeProject(
         ProjectName.of(variables),
@@ -71,7 +80,10 @@ final class ProjectReader {
     return root.at(key).map(ConfigNode::entries).orElse(List.of());
   }
 
-  /** The files merged over one another, extended, with what they include and all environments. */
+  /**
+   * Merges the files over one another, and resolves {@code extends}, {@code env_file} and {@code
+   * include}.
+   */
   ConfigNode merged(List<String> paths) {
     FileLoader loader = new FileLoader(state, variables);
     ExtendsResolver extendsResolver = new ExtendsResolver(state, loader);

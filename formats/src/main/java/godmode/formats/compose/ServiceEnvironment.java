@@ -42,12 +42,16 @@ final class ServiceEnvironment {
         ConfigNode.mapping(ownEnvironment.map(ConfigNode::place).orElse(service.place()), entries));
   }
 
-  private void read(ConfigNode file, Map<String, ConfigNode.Entry> entriesByName) {
-    ConfigNode path = file.isMapping() ? file.at("path").orElse(file) : file;
+  private void read(ConfigNode envFileItem, Map<String, ConfigNode.Entry> entriesByName) {
+    // An item is a path, or a mapping with "path" and "required".
+    ConfigNode path =
+        envFileItem.isMapping() ? envFileItem.at("path").orElse(envFileItem) : envFileItem;
     boolean isOptional =
-        file.at("required").flatMap(ConfigNode::flag).filter(flag -> !flag).isPresent();
+        envFileItem.at("required").flatMap(ConfigNode::flag).filter(flag -> !flag).isPresent();
     Optional<SourceFile> envFile = path.text().flatMap(state.snapshot()::file);
     if (envFile.isEmpty()) {
+      // An environment file is often not committed, so a template such as .env.example stands in
+      // for it.
       Map<String, ConfigNode> example =
           path.text()
               .map(name -> EnvExampleFile.read(state.snapshot(), name, variables))

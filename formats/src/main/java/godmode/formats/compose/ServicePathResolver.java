@@ -6,6 +6,8 @@ import godmode.formats.yaml.ConfigTreeCopier;
 
 /** Makes the paths in a service relative to the reviewed directory instead of to their file. */
 final class ServicePathResolver {
+
+  /** The folder that the service's paths are relative to. */
   private final String folder;
 
   ServicePathResolver(String folder) {
@@ -35,13 +37,18 @@ final class ServicePathResolver {
     return isRemote ? context : path(context);
   }
 
-  /** Quoted, because the reviewed directory itself is the empty path and not a null. */
+  /**
+   * Resolves one path. The result counts as quoted, so that the empty path of the reviewed
+   * directory is not read as null.
+   */
   private ConfigNode path(ConfigNode path) {
     if (path.text().isEmpty()) {
       return path;
     }
     return RepositoryPath.resolve(folder, path.written())
-        .map(resolved -> ConfigNode.scalar(path.place(), resolved, true).withTag(path.tag()))
+        .map(
+            resolved ->
+                ConfigNode.scalar(path.place(), resolved, /* quoted= */ true).withTag(path.tag()))
         .orElseGet(
             () ->
                 ConfigNode.unresolved(

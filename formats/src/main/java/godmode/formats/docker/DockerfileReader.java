@@ -76,6 +76,7 @@ public final class DockerfileReader {
     for (String word : ShellWords.ofCommand(instruction.arguments())) {
       int equalsIndex = word.indexOf('=');
       String name = equalsIndex < 0 ? word : word.substring(0, equalsIndex);
+      // A build argument without a value would come from the shell, so it overrides nothing.
       Optional<ConfigNode> override =
           Optional.ofNullable(buildArguments.get(name)).filter(value -> !value.isNull());
       if (override.isPresent()) {
@@ -109,7 +110,7 @@ public final class DockerfileReader {
 
   private ConfigNode resolved(SourceLocation place, String written) {
     return new Interpolation(new Variables(globalArguments))
-        .scalar(ConfigNode.scalar(place, written, true));
+        .scalar(ConfigNode.scalar(place, written, /* quoted= */ true));
   }
 
   /** The last stage of a name before the current one; names ignore case. */
@@ -122,11 +123,11 @@ public final class DockerfileReader {
   private Dockerfile result(Optional<String> target) {
     Optional<Stage> builtStage = target.isPresent() ? stageOf(target.get()) : last();
     if (builtStage.isEmpty()) {
-      String what =
+      String message =
           stages.isEmpty()
               ? "no FROM in the Dockerfile; start with FROM"
               : "unknown stage " + target.orElse("") + "; use a stage of this file";
-      problems.add(new ReadProblem(SourceLocation.startOf(path), what));
+      problems.add(new ReadProblem(SourceLocation.startOf(path), message));
     }
     List<Stage> usedStages = builtStage.map(this::usedBy).orElse(List.of());
     return new Dockerfile(
@@ -149,8 +150,9 @@ public final class DockerfileReader {
     for (int i = 0; i < usedStages.size(); i++) {
       Stage stage = usedStages.get(i);
       Stream.concat(
-              stage.parent.stream(), stage.origins.stream().flatMap(it -> stageOf(it).stream()))
-          .filter(it -> !usedStages.contains(it))
+              stage.parent.stream(),
+              stage.origins.stream().flatMap(origin -> stageOf(origin).stream()))
+          .filter(source -> !usedStages.contains(source))
           .forEach(usedStages::add);
     }
     return usedStages;

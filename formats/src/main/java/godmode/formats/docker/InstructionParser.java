@@ -44,24 +44,27 @@ final class InstructionParser {
 
   static List<Instruction> of(String path, String text) {
     InstructionParser parser = new InstructionParser(path, text);
-    int line = 0;
-    while (line < parser.lines.length) {
-      line = parser.read(line);
+    int lineIndex = 0;
+    while (lineIndex < parser.lines.length) {
+      lineIndex = parser.read(lineIndex);
     }
     return parser.instructions;
   }
 
-  /** Reads the instruction that starts at a line, and returns the next line. */
-  private int read(int start) {
-    if (isBlankOrComment(lines[start])) {
-      return start + 1;
+  /**
+   * Reads the instruction that starts at a line index, and returns the index of the next unread
+   * line.
+   */
+  private int read(int startLine) {
+    if (isBlankOrComment(lines[startLine])) {
+      return startLine + 1;
     }
     StringBuilder joined = new StringBuilder();
-    int line = start;
+    int lineIndex = startLine;
     boolean isContinued = true;
-    while (isContinued && line < lines.length) {
-      String text = lines[line].stripTrailing();
-      line++;
+    while (isContinued && lineIndex < lines.length) {
+      String text = lines[lineIndex].stripTrailing();
+      lineIndex++;
       if (joined.length() > 0 && isBlankOrComment(text)) {
         continue;
       }
@@ -73,8 +76,11 @@ final class InstructionParser {
     String name = parts[0].toUpperCase(Locale.ROOT);
     int column = instructionText.length() - instructionText.stripLeading().length() + 1;
     String arguments = parts.length > 1 ? parts[1] : "";
-    instructions.add(new Instruction(name, arguments, new SourceLocation(path, start + 1, column)));
-    return HERE_DOCUMENT_INSTRUCTIONS.contains(name) ? afterHereDocuments(arguments, line) : line;
+    instructions.add(
+        new Instruction(name, arguments, new SourceLocation(path, startLine + 1, column)));
+    return HERE_DOCUMENT_INSTRUCTIONS.contains(name)
+        ? afterHereDocuments(arguments, lineIndex)
+        : lineIndex;
   }
 
   private int afterHereDocuments(String arguments, int firstBodyLine) {
@@ -83,18 +89,18 @@ final class InstructionParser {
     while (matcher.find()) {
       delimiters.addLast(matcher.group(1));
     }
-    int line = firstBodyLine;
-    while (!delimiters.isEmpty() && line < lines.length) {
-      if (lines[line].strip().equals(delimiters.getFirst())) {
+    int lineIndex = firstBodyLine;
+    while (!delimiters.isEmpty() && lineIndex < lines.length) {
+      if (lines[lineIndex].strip().equals(delimiters.getFirst())) {
         delimiters.removeFirst();
       }
-      line++;
+      lineIndex++;
     }
     // A shift in a shell command also looks like a here-document; it has no end.
-    return delimiters.isEmpty() ? line : firstBodyLine;
+    return delimiters.isEmpty() ? lineIndex : firstBodyLine;
   }
 
-  private static boolean isBlankOrComment(String line) {
-    return line.isBlank() || line.stripLeading().startsWith("#");
+  private static boolean isBlankOrComment(String lineIndex) {
+    return lineIndex.isBlank() || lineIndex.stripLeading().startsWith("#");
   }
 }

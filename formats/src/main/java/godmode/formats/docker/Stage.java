@@ -22,6 +22,7 @@ final class Stage {
   private static final Pattern ARCHIVE =
       Pattern.compile("(?i).*\\.[jw]ar|(.*/)?build/install/[^/]+/?");
 
+  /** The name after {@code AS}; empty if the stage has none. */
   final String name;
 
   /** The image on which the stage, or its first ancestor, is based. */
@@ -50,7 +51,10 @@ final class Stage {
   Optional<ConfigNode> command = Optional.empty();
 
   private boolean hasOwnCommand;
+
+  /** The values of the {@code ARG} instructions that this stage has declared so far. */
   private final Map<String, ConfigNode> arguments = new LinkedHashMap<>();
+
   private final Map<String, ConfigNode> externalArguments;
   private final Map<String, ConfigNode> globalArguments;
 
@@ -116,6 +120,7 @@ final class Stage {
     for (String word : words(instruction)) {
       int equalsIndex = word.indexOf('=');
       String argument = equalsIndex < 0 ? word : word.substring(0, equalsIndex);
+      // An external argument without a value would come from the shell, so it overrides nothing.
       Optional<ConfigNode> externalValue =
           Optional.ofNullable(externalArguments.get(argument)).filter(value -> !value.isNull());
       // An ARG without a value takes that of the global argument with its name.
@@ -161,10 +166,12 @@ final class Stage {
         ShellWords.ofCommand(isJsonForm ? text.replaceAll("[\\[\\],]", " ") : text);
     List<String> paths = words.stream().filter(word -> !word.startsWith("--")).toList();
     Optional<String> origin = option(words, "--from=");
-    origin.ifPresent(it -> origins.add(value(instruction.place(), it).written()));
+    origin.ifPresent(
+        stageOrImage -> origins.add(value(instruction.place(), stageOrImage).written()));
     // The last path is the destination.
     for (String path : paths.subList(0, Math.max(0, paths.size() - 1))) {
       ConfigNode source = value(instruction.place(), path);
+      // With --from, the path is in another stage or image, not in the build context.
       if (origin.isEmpty()) {
         copied.add(source.written());
       }
@@ -199,11 +206,12 @@ final class Stage {
    */
   private ConfigNode value(SourceLocation place, String text) {
     Variables variables = new Variables(environment).over(new Variables(arguments));
-    return new Interpolation(variables).scalar(ConfigNode.scalar(place, text, true));
+    return new Interpolation(variables).scalar(ConfigNode.scalar(place, text, /* quoted= */ true));
   }
 
   private static ConfigNode written(Instruction instruction) {
-    return ConfigNode.scalar(instruction.place(), instruction.arguments().strip(), true);
+    return ConfigNode.scalar(
+        instruction.place(), instruction.arguments().strip(), /* quoted= */ true);
   }
 
   private static List<String> words(Instruction instruction) {

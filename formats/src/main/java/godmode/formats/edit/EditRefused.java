@@ -5,7 +5,8 @@ public final class EditRefused extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public EditRefused(String reason) {
-    super(reason, null, false, false);
+    super(
+        reason, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
   }
 
   /** Why the edit cannot be made. */

@@ -70,7 +70,7 @@ public final class EditedSnapshot implements RepositorySnapshot {
   /** The texts that differ from those of an earlier state, by path. */
   public SortedMap<String, String> changedSince(EditedSnapshot earlier) {
     SortedMap<String, String> changed = new TreeMap<>(editedTexts);
-    changed.entrySet().removeIf(it -> it.getValue().equals(earlier.textOrEmpty(it.getKey())));
+    changed.entrySet().removeIf(edit -> edit.getValue().equals(earlier.textOrEmpty(edit.getKey())));
     return changed;
   }
 
@@ -91,8 +91,8 @@ public final class EditedSnapshot implements RepositorySnapshot {
   private Listing listing() {
     Stream<SourceFile> newFiles =
         editedTexts.keySet().stream()
-            .filter(it -> original.file(it).isEmpty())
-            .flatMap(it -> file(it).stream());
+            .filter(path -> original.file(path).isEmpty())
+            .flatMap(path -> file(path).stream());
     return new Listing(
         Stream.concat(original.files().stream().map(this::edited), newFiles)
             .sorted(Comparator.comparing(SourceFile::path))
@@ -107,7 +107,10 @@ public final class EditedSnapshot implements RepositorySnapshot {
         .or(
             () ->
                 Optional.ofNullable(editedTexts.get(path))
-                    .map(text -> new EditedFile(path, path, false, text)));
+                    .map(
+                        text ->
+                            new EditedFile(
+                                path, /* realPath= */ path, /* isExplicit= */ false, text)));
   }
 
   @Override
@@ -137,6 +140,12 @@ public final class EditedSnapshot implements RepositorySnapshot {
         : new EditedFile(file.path(), file.realPath(), file.isExplicit(), text);
   }
 
+  /**
+   * A file with a new text.
+   *
+   * @param realPath the target if the path is a symbolic link, or else the path
+   * @param isExplicit whether the user named the file on the command line or piped it in
+   */
   private record EditedFile(String path, String realPath, boolean isExplicit, String content)
       implements SourceFile {
     @Override

@@ -19,8 +19,12 @@ public record FileEncoding(Charset charset, String mark) {
             StandardCharsets.ISO_8859_1,
             StandardCharsets.UTF_16LE,
             StandardCharsets.UTF_16BE)
-        .flatMap(it -> Stream.of(new FileEncoding(it, ""), new FileEncoding(it, "\uFEFF")))
-        .filter(it -> Arrays.equals(it.encode(text), bytes))
+        .flatMap(
+            candidateCharset ->
+                Stream.of(
+                    new FileEncoding(candidateCharset, ""),
+                    new FileEncoding(candidateCharset, "\uFEFF")))
+        .filter(encoding -> Arrays.equals(encoding.encode(text), bytes))
         .findFirst();
   }
 

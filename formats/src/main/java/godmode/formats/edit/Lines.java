@@ -11,13 +11,18 @@ import java.util.stream.IntStream;
 public final class Lines {
   /** Where the lines of a text start, and which of them separate YAML documents. */
   private static final class Index {
+
+    /** The offset of each line. */
     final int[] starts;
+
+    /** The offsets of the lines that start with {@code ---}. */
     final int[] separators;
 
     Index(String text) {
       starts =
           IntStream.iterate(0, start -> start >= 0, start -> nextLineStart(text, start)).toArray();
-      separators = Arrays.stream(starts).filter(it -> isSeparator(text, it)).toArray();
+      separators =
+          Arrays.stream(starts).filter(lineStart -> isSeparator(text, lineStart)).toArray();
     }
   }
 
@@ -75,6 +80,7 @@ public final class Lines {
   /** Where the line ends, before its line ending. */
   static int end(String text, int offset) {
     int end = text.indexOf('\n', offset);
+    // A Windows line ending starts one character earlier, with its carriage return.
     return end < 0 ? text.length() : end > offset && text.charAt(end - 1) == '\r' ? end - 1 : end;
   }
 

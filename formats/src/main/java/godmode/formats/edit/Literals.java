@@ -26,9 +26,9 @@ public final class Literals {
   public static Optional<Boolean> truth(String word) {
     String lower = word.toLowerCase(Locale.ROOT);
     return SWITCH_WORD_PAIRS.stream()
-        .filter(it -> it.contains(lower))
+        .filter(pair -> pair.contains(lower))
         .findFirst()
-        .map(it -> it.indexOf(lower) > 0);
+        .map(pair -> pair.indexOf(lower) > 0);
   }
 
   /** Whether two spellings mean the same value. */
@@ -45,7 +45,14 @@ public final class Literals {
     return isOn ? "1" : "0";
   }
 
-  /** The text that replaces a value: a switch keeps its pair of words, and a string its type. */
+  /**
+   * Returns the text that replaces a value: a switch keeps its pair of words, and a string its
+   * type.
+   *
+   * @param text the whole file
+   * @param old where the old value is, without its quotes
+   * @param value the new value
+   */
   public static String replacing(String text, Span old, String value) {
     String oldWord = old.in(text);
     if (value.isEmpty()) {
@@ -54,12 +61,15 @@ public final class Literals {
     }
     String spelled = truth(value).flatMap(isOn -> spelledLike(oldWord, isOn)).orElse(value);
     String linePrefix = text.substring(Lines.start(text, old.start()), old.start());
+    // In JSON, HCL and TOML, a bare number or Boolean has no quotes around it that a string could
+    // reuse.
     if (hasOnlyQuotedStrings(old.file(), text) && isOutsideString(linePrefix, oldWord)) {
-      return scalar(spelled, true);
+      return scalar(spelled, /* isJson= */ true);
     }
     // The value is the whole scalar if only a key, and perhaps an anchor, precede it.
     boolean isWholeScalar = YamlSource.isYaml(old.file()) && linePrefix.matches(".*: +(&\\S+ +)?");
     boolean changesType = !isSwitchOrNumber(oldWord) && isSwitchOrNumber(spelled);
+    // YAML would read a bare "true" or "3" as a Boolean or number where a string was.
     return isWholeScalar && changesType && !YamlSource.isJson(old.file(), text)
         ? '"' + spelled + '"'
         : spelled;
@@ -69,7 +79,9 @@ public final class Literals {
     return YamlSource.isJson(file, text) || file.matches(".*\\.(tf|tofu|tfvars|hcl|toml)");
   }
 
-  /** Only numbers and Booleans stand outside a string. A here-document has other lines. */
+  /**
+   * Whether a word is a bare number or Boolean, as opposed to text in a string or a here-document.
+   */
   private static boolean isOutsideString(String linePrefix, String word) {
     // The quotes before the word are balanced, and it follows a JSON key, an equals sign, a bracket
     // or a comma.
@@ -120,7 +132,10 @@ public final class Literals {
     if (yamlValue.startsWith("'")) {
       return quoted(yamlValue.substring(1, yamlValue.length() - 1).replace("''", "'"));
     }
-    return "\"{[".indexOf(yamlValue.charAt(0)) >= 0 ? yamlValue : scalar(yamlValue, true);
+    // A double-quoted string, a mapping or a list is taken to be JSON already.
+    return "\"{[".indexOf(yamlValue.charAt(0)) >= 0
+        ? yamlValue
+        : scalar(yamlValue, /* isJson= */ true);
   }
 
   /** A string in the quotes that its neighbor has, if it has any. */

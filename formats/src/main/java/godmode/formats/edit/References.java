@@ -68,7 +68,10 @@ public final class References {
     return follow(new Definition(token, usesOf(token)), value, 0);
   }
 
-  /** Some readers report a value at its definition already: in .env, or in a Terraform variable. */
+  /**
+   * Returns the references to a literal that is itself a definition. Some readers report a value
+   * there: in .env, or in a Terraform variable.
+   */
   private List<SourceLocation> usesOf(Span value) {
     String text = snapshot.text(value.file());
     Matcher assignment = ASSIGNMENT.matcher(Lines.at(text, value.start()));
@@ -98,30 +101,34 @@ public final class References {
     return path.matches("(.*/)?(\\.env(\\.\\w+)?|[^/]+\\.env)");
   }
 
-  private List<SourceLocation> variableUses(Span near, String name) {
+  private List<SourceLocation> variableUses(Span referenceOrDefinition, String name) {
     return uses(
-        inFolder(folder(near.file())).and(YamlSource::isYaml),
+        inFolder(folder(referenceOrDefinition.file())).and(YamlSource::isYaml),
         "\\$\\{?" + Pattern.quote(name) + "(?!\\w)");
   }
 
-  private List<SourceLocation> terraformUses(Span near, String kind, String name) {
-    return uses(module(near), "\\b" + kind + "\\." + Pattern.quote(name) + "(?![\\w-])");
+  private List<SourceLocation> terraformUses(Span referenceOrDefinition, String kind, String name) {
+    return uses(
+        module(referenceOrDefinition), "\\b" + kind + "\\." + Pattern.quote(name) + "(?![\\w-])");
   }
 
-  private static Predicate<String> module(Span near) {
-    return inFolder(folder(near.file())).and(path -> path.endsWith(".tf"));
+  private static Predicate<String> module(Span referenceOrDefinition) {
+    return inFolder(folder(referenceOrDefinition.file())).and(path -> path.endsWith(".tf"));
   }
 
   private List<Definition> follow(Definition from, String value, int depth) {
     String token = from.value().in(snapshot.text(from.value().file()));
     if (!isReference(token)) {
+      // The token itself (depth 0) always counts. A definition with another value is not the one in
+      // effect.
       return depth == 0 || Literals.same(token, value) ? List.of(from) : List.of();
     }
     List<Definition> definitions = new ArrayList<>();
     for (Definition next :
         depth < MAX_DEPTH ? definitionsOf(from.value(), token) : List.<Definition>of()) {
       List<SourceLocation> uses = new ArrayList<>(next.uses());
-      if (depth > 0) { // what the previous reference stands for is not another use
+      // In a chain of references, the intermediate one is replaced by its own uses.
+      if (depth > 0) {
         uses.remove(lineOf(from.value()));
         uses.addAll(from.uses());
       }
@@ -152,6 +159,7 @@ public final class References {
       return defined(
           values(isSameFile, defaultPrefix), uses(isSameFile, "(?:Ref:? +|\\$\\{)" + name + "\\b"));
     }
+    // What remains is a YAML alias such as *defaults, whose anchor is &defaults.
     String anchor = Pattern.quote(token.substring(1));
     return token.startsWith("*")
         ? defined(
@@ -215,7 +223,10 @@ public final class References {
       pattern
           .matcher(text)
           .results()
-          .forEach(it -> ValueFinder.token(text, path, it.end(), "").ifPresent(spans::add));
+          .forEach(
+              prefix ->
+                  ValueFinder.token(text, path, prefix.end(), /* expected= */ "")
+                      .ifPresent(spans::add));
     }
     return spans;
   }
@@ -230,8 +241,8 @@ public final class References {
           .matcher(text)
           .results()
           // The condition of a Terraform validation only checks the value.
-          .filter(it -> !Lines.at(text, it.start()).matches("\\s*(#|condition\\b).*"))
-          .forEach(it -> locations.add(lineOf(new Span(path, it.start(), it.end()))));
+          .filter(match -> !Lines.at(text, match.start()).matches("\\s*(#|condition\\b).*"))
+          .forEach(match -> locations.add(lineOf(new Span(path, match.start(), match.end()))));
     }
     return locations;
   }

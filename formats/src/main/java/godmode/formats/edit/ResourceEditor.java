@@ -61,10 +61,12 @@ public final class ResourceEditor {
   public static String add(String text, SourceLocation at, List<String> names, String value) {
     if (YamlSource.isYaml(at.file())) {
       YamlSource yaml = YamlSource.at(text, at);
+      // In CloudFormation, the first two keys are "Resources" and the name of the resource.
       List<String> property =
           isTerraformJson(at.file())
               ? path(yaml.pathAt(at), names.get(names.size() - 1))
               : path(yaml.pathAt(at).subList(0, 2), "Properties", names.get(0));
+      // The caller found no value, so an argument that is present must be an expression.
       if (isTerraformJson(at.file()) && yaml.has(property)) {
         throw new EditRefused(names.get(names.size() - 1) + " at " + at + " is computed");
       }
@@ -81,14 +83,22 @@ public final class ResourceEditor {
     }
     // In a paragraph of its own, the line leaves the alignment of 'terraform fmt' intact.
     String firstLine = Lines.at(text, bodyStart);
+    // An empty block has no indentation to copy, so two spaces are used.
     String margin =
         Lines.indent(firstLine) == 0 ? "  " : firstLine.substring(0, Lines.indent(firstLine));
+    // No blank line is needed after another one, or at the start of the block.
     String gap =
         Lines.at(text, closingBrace.start() - 1).isBlank() || closingBrace.start() == bodyStart
             ? ""
             : Lines.ending(text);
     return new Span(at.file(), closingBrace.start(), closingBrace.start())
         .replace(
-            text, gap + margin + name + " = " + Literals.scalar(value, true) + Lines.ending(text));
+            text,
+            gap
+                + margin
+                + name
+                + " = "
+                + Literals.scalar(value, /* isJson= */ true)
+                + Lines.ending(text));
   }
 }

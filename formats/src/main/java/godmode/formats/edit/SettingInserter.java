@@ -71,6 +71,7 @@ public final class SettingInserter {
     if (yaml.isBlock(path)) {
       return addLine(text, neighbor, neighborKey, setting);
     }
+    // The place is outside every key, so there is no mapping to add to.
     if (path.isEmpty()) {
       throw noPlace(setting, neighbor.file());
     }
@@ -98,9 +99,12 @@ public final class SettingInserter {
     }
     YamlSource yaml = YamlSource.at(text, at);
     List<String> path = yaml.pathAt(at);
+    // In an embedded file, a command or an environment, the key is in the text and not in the YAML
+    // path.
     if (yaml.isBlock(path)
         || path.stream()
-            .anyMatch(it -> COMMAND_KEYS.contains(it) || ENVIRONMENT_KEYS.contains(it))) {
+            .anyMatch(
+                pathKey -> COMMAND_KEYS.contains(pathKey) || ENVIRONMENT_KEYS.contains(pathKey))) {
       return firstWord;
     }
     boolean isManifest = yaml.has(List.of("kind")) || yaml.has(List.of("services"));
@@ -117,14 +121,17 @@ public final class SettingInserter {
   /** Adds a variable to the Compose service or the container around a place. */
   public static String toContainer(String text, SourceLocation image, Setting setting) {
     YamlSource yaml = YamlSource.at(text, image);
+    // Of a Helm template only the fixed text is known, so its environment may be incomplete.
     List<String> container =
         container(yaml, image)
-            .filter(it -> !yaml.isTemplate())
+            .filter(containerPath -> !yaml.isTemplate())
             .orElseThrow(() -> noPlace(setting, image.file()));
     return withVariable(yaml, environmentOf(container), setting).text();
   }
 
   private static List<String> environmentOf(List<String> container) {
+    // Kubernetes lists containers under "containers" and calls the key "env"; Compose calls it
+    // "environment".
     return path(container, container.contains("containers") ? "env" : "environment");
   }
 
@@ -134,7 +141,7 @@ public final class SettingInserter {
       return Optional.empty();
     }
     YamlSource yaml = YamlSource.at(text, at);
-    return container(yaml, at).flatMap(it -> yaml.scalar(path(it, "image")));
+    return container(yaml, at).flatMap(containerPath -> yaml.scalar(path(containerPath, "image")));
   }
 
   private static Optional<List<String>> container(YamlSource yaml, SourceLocation at) {
@@ -162,7 +169,8 @@ public final class SettingInserter {
       }
     }
     List<String> names = new ArrayList<>(parentPath);
-    boolean hasDottedKeys = yaml.keys(parentPath).stream().anyMatch(it -> it.contains("."));
+    boolean hasDottedKeys =
+        yaml.keys(parentPath).stream().anyMatch(siblingKey -> siblingKey.contains("."));
     for (int i = 0; i < remainingSegments.size(); i++) {
       // Below "properties", Spring passes keys on as they are.
       if (hasDottedKeys || (!names.isEmpty() && names.get(names.size() - 1).equals("properties"))) {
@@ -195,31 +203,41 @@ public final class SettingInserter {
   }
 
   /** Adds an option where the server receives it, or else a variable. */
-  private static String toCommand(YamlSource yaml, List<String> neighbor, Setting setting) {
-    List<String> container = neighbor.subList(0, neighbor.size() - 1);
+  private static String toCommand(YamlSource yaml, List<String> neighborField, Setting setting) {
+    List<String> container = neighborField.subList(0, neighborField.size() - 1);
+    // These are the paths of entrypoint, command and args, as far as they are set.
     List<List<String>> fields =
         COMMAND_KEYS.stream()
-            .map(it -> path(container, it))
-            .filter(it -> !words(yaml, it).isEmpty())
+            .map(commandKey -> path(container, commandKey))
+            .filter(fieldPath -> !words(yaml, fieldPath).isEmpty())
             .toList();
-    List<String> words = fields.stream().flatMap(it -> words(yaml, it).stream()).toList();
+    List<String> words =
+        fields.stream().flatMap(fieldPath -> words(yaml, fieldPath).stream()).toList();
     Optional<ShellScript> script = ShellScript.in(words);
-    List<String> field = fields.isEmpty() ? neighbor : fields.get(fields.size() - 1);
-    boolean isList = !yaml.items(field).isEmpty();
+    List<String> lastField = fields.isEmpty() ? neighborField : fields.get(fields.size() - 1);
+    boolean isList = !yaml.items(lastField).isEmpty();
     String lastWord = words.isEmpty() ? "" : words.get(words.size() - 1);
-    if (script.isEmpty() && isList && lastWord.contains(" -")) { // the image splits this item
-      return appendToText(yaml, path(field, yaml.items(field).size() - 1), setting);
+    // A list item that holds several options is split by the image, so the option joins that item.
+    if (script.isEmpty() && isList && lastWord.contains(" -")) {
+      return appendToText(yaml, path(lastField, yaml.items(lastField).size() - 1), setting);
     }
+    // A further word reaches the server if there is no "sh -c" script, or if the script passes its
+    // arguments on with "$@". That omits the first word after the script, which becomes $0.
     if (script.isEmpty() || (script.get().uses(words.size()) && script.get().passesAll())) {
-      return isList ? appendAsItems(yaml, field, setting) : appendToText(yaml, field, setting);
+      return isList
+          ? appendAsItems(yaml, lastField, setting)
+          : appendToText(yaml, lastField, setting);
     }
-    // A script that gives options to its only program is taken to start the server.
+    // A script that gives options to its only program is taken to start the server. It must be the
+    // last list item, so that the option can be appended to its text.
     if (isList
         && script.get().index() == words.size() - 1
         && lastWord.contains(" -")
         && !NOT_ONE_COMMAND.matcher(lastWord).find()) {
-      return appendToText(yaml, path(field, yaml.items(field).size() - 1), setting);
+      return appendToText(yaml, path(lastField, yaml.items(lastField).size() - 1), setting);
     }
+    // The last resort is a variable. It needs a container, which has an image, and a file that is
+    // no Helm template.
     if (setting.variable().isEmpty() || yaml.isTemplate() || !yaml.has(path(container, "image"))) {
       throw new EditRefused(
           "the command in "
@@ -233,7 +251,7 @@ public final class SettingInserter {
     return yaml.scalar(field)
         .map(ContainerCommand::words)
         .orElseGet(
-            () -> yaml.items(field).stream().flatMap(it -> yaml.scalar(it).stream()).toList());
+            () -> yaml.items(field).stream().flatMap(item -> yaml.scalar(item).stream()).toList());
   }
 
   private static String appendAsItems(YamlSource yaml, List<String> command, Setting setting) {
@@ -241,6 +259,7 @@ public final class SettingInserter {
     String neighbor = yaml.span(lastItem).in(yaml.text());
     String[] words =
         setting.option().orElseThrow(() -> noPlace(setting, yaml.file())).split(" ", 2);
+    // An option such as --port needs no quotes, unless the previous item has them.
     return yaml.append(
             command,
             Stream.of(words)
@@ -279,6 +298,7 @@ public final class SettingInserter {
     String neighborLine = Lines.at(text, offset);
     Matcher parts = SETTING_LINE.matcher(neighborLine);
     boolean isVariableLine = isVariable(neighborKey);
+    // Dockerfiles, scripts and the other listed formats do not consist of "key = value" lines.
     if (!parts.matches()
         || !neighborLine.contains(neighborKey) // the key is nested, or the line is something else
         || neighbor.file().matches(".*(Dockerfile.*|\\.(sh|xml|js|config|sql|cql))")) {
@@ -302,9 +322,10 @@ public final class SettingInserter {
       }
       end = Lines.end(text, next);
     }
+    // HCL and TOML quote strings as JSON does.
     String value =
         neighbor.file().matches(".*\\.(hcl|toml)")
-            ? Literals.scalar(setting.value(), true)
+            ? Literals.scalar(setting.value(), /* isJson= */ true)
             : setting.value();
     // Spaces that align the neighbor's value would not fit another key.
     String separator = parts.group(2).replaceAll(" {2,}", " ");

@@ -63,14 +63,21 @@ public final class SettingRemover {
   /** The entry or item at or below a path that is nothing but the switch. */
   private static Optional<List<String>> entry(
       YamlSource yaml, List<String> entryPath, String switchPattern) {
+    // The place may be the list that holds the switch, the switch itself, or a field of its
+    // name/value object.
     List<List<String>> candidates = new ArrayList<>(yaml.items(entryPath));
     candidates.add(entryPath);
     if (entryPath.size() > 1) {
       candidates.add(entryPath.subList(0, entryPath.size() - 1));
     }
     return candidates.stream()
-        .filter(it -> !it.isEmpty() && !yaml.isFlow(it.subList(0, it.size() - 1)))
-        .filter(it -> spellings(yaml, it).anyMatch(spelling -> spelling.matches(switchPattern)))
+        // An item in brackets has no line of its own; the caller cuts it out of the text.
+        .filter(
+            candidate ->
+                !candidate.isEmpty() && !yaml.isFlow(candidate.subList(0, candidate.size() - 1)))
+        .filter(
+            candidate ->
+                spellings(yaml, candidate).anyMatch(spelling -> spelling.matches(switchPattern)))
         .findFirst();
   }
 

@@ -66,6 +66,7 @@ public final class TomlSyntax {
 
   private boolean document() {
     Set<String> keys = new HashSet<>();
+    // GAP also matches the empty text, so taking it only skips white space and comments.
     while (take(GAP) && position < text.length()) {
       if (take(TABLE)) {
         keys.clear();
@@ -79,6 +80,9 @@ public final class TomlSyntax {
     return true;
   }
 
+  /**
+   * Reads {@code key = value}. It fails if the key is among the keys that the table already has.
+   */
   private boolean entry(Set<String> keys, int depth) {
     return take(ASSIGNMENT) && keys.add(matcher.group(1).strip()) && value(depth);
   }
@@ -94,6 +98,7 @@ public final class TomlSyntax {
       if (depth == MAX_NESTING || !(isInlineTable ? entry(keys, depth + 1) : value(depth + 1))) {
         return false;
       }
+      // Without a comma, the collection must end here.
       if (take(GAP) && !take(',')) {
         return take(closing);
       }
@@ -101,6 +106,7 @@ public final class TomlSyntax {
     return true;
   }
 
+  /** Advances past a pattern if it matches at the current position. */
   private boolean take(Pattern pattern) {
     boolean isMatch = matcher.usePattern(pattern).region(position, text.length()).lookingAt();
     position = isMatch ? matcher.end() : position;
