@@ -49,9 +49,11 @@ public final class ValueFinder {
     int start = Lines.start(text, offset);
     int end = statementEnd(text, offset);
     Predicate<Span> spellsValue = it -> Literals.same(it.in(text), value);
+    // A reference, such as ${REPLICAS}, may stand where the reader reported the resolved value.
     Predicate<Span> fits = spellsValue.or(it -> References.isReference(it.in(text)));
     List<Span> valuesAfterKey = keyed(text, new Span(at.file(), start, end), key, value);
-    // Of several settings of one key, the last takes effect.
+    // Of several settings of one key, the last takes effect. The fallbacks are the token at the
+    // reported place, any value of the key, and the value as a single word.
     return valuesAfterKey.stream()
         .filter(fits)
         .reduce((first, last) -> last)
@@ -67,6 +69,7 @@ public final class ValueFinder {
         .reduce((first, last) -> last);
   }
 
+  /** The tokens that follow each occurrence of a key in a range. */
   private static List<Span> keyed(String text, Span range, String key, String value) {
     return key.isEmpty()
         ? List.of()
@@ -124,6 +127,7 @@ public final class ValueFinder {
             .matcher(text)
             .region(start, end)
             .results()
+            // An occurrence in a comment does not count.
             .filter(it -> !text.substring(Lines.start(text, it.start()), it.start()).contains("#"))
             .toList();
     return occurrences.size() == 1 && !value.isEmpty()
@@ -137,6 +141,7 @@ public final class ValueFinder {
     int end = Lines.end(text, offset);
     for (int count = 0; count < MAX_LINES && Lines.next(text, end) < text.length(); count++) {
       int next = Lines.next(text, end);
+      // A backslash at the end of a line continues a shell command.
       if (Lines.indent(Lines.at(text, next)) <= indent && !Lines.at(text, end).endsWith("\\")) {
         break;
       }

@@ -21,7 +21,10 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 public final class YamlEditor {
   private final String text;
   private final Optional<Node> root;
+
+  /** Tells, from the root down, which collections are lists and where new keys belong. */
   private final YamlShape shape;
+
   private final YamlStyle style;
   private final String lineEnd;
 
@@ -38,7 +41,13 @@ public final class YamlEditor {
     this.lineEnd = Lines.ending(text);
   }
 
-  /** A value on one line, and its items where it is a list. */
+  /**
+   * A value to write.
+   *
+   * @param inline its YAML text on one line
+   * @param items the texts of its items if it is a list, for replacing a block list in the same
+   *     style
+   */
   public record Value(String inline, List<String> items) {}
 
   public String text() {
@@ -54,13 +63,14 @@ public final class YamlEditor {
     return node;
   }
 
-  /** The text with the value at these names, which were found to be a field. */
+  /** The text with a value set at these names. Missing collections on the way are added. */
   public String set(List<String> names, Value value) {
     if (root.isEmpty() || isNull(root.get())) {
-      return withLineEnd(text) + block(0, names, shape, value);
+      return withLineEnd(text) + block(/* indent= */ 0, names, shape, value);
     }
     Node current = root.get();
     YamlShape currentShape = shape;
+    // The document is {} or [].
     if (isEmpty(current)) {
       return replaced(
           current,
@@ -108,8 +118,9 @@ public final class YamlEditor {
     }
     int keyStart = index(keyOf(parent, node).getStartMark());
     int nextLineStart = Lines.next(text, end(parent, node) - 1);
-    if (parent instanceof MappingNode
-        && !startsLine(keyStart)) { // the next key takes over the dash
+    // A key that does not start its line follows the dash of a list item, which the next key takes
+    // over.
+    if (parent instanceof MappingNode && !startsLine(keyStart)) {
       return spliced(keyStart, nextLineStart + Lines.indent(Lines.at(text, nextLineStart)), "");
     }
     return spliced(lineStart(keyStart), nextLineStart, "");
@@ -191,10 +202,12 @@ public final class YamlEditor {
       return spliced(
           start, start, (followsColon ? " " : isFlow(parent) ? ": " : " ") + value.inline());
     }
+    // A block list stays a block list, with its dashes in the same column.
     if (old instanceof SequenceNode && !isFlow(old) && !value.items().isEmpty()) {
       String itemSeparator = lineEnd + " ".repeat(old.getStartMark().getColumn()) + "- ";
       return spliced(start, end(old), "- " + String.join(itemSeparator, value.items()));
     }
+    // A block mapping starts on the line below its key, so the new value moves up to the key.
     if (old instanceof MappingNode && !isFlow(old) && parent instanceof MappingNode) {
       int keyEnd = index(keyOf(parent, old).getEndMark());
       return spliced(keyEnd, end(old), ": " + value.inline());
@@ -220,6 +233,8 @@ public final class YamlEditor {
     int end = index(emptyNode.getEndMark());
     int lineStart = text.lastIndexOf('\n', Math.max(0, start - 1)) + 1;
     boolean isAloneOnLine = text.substring(lineStart, start).isBlank();
+    // A block can only start below a key that is on the same line and outside braces. Anywhere
+    // else, the new value is written in braces.
     if (isFlow(parent) || isAloneOnLine || !(parent instanceof MappingNode mapping)) {
       boolean followsColon = start > 0 && text.charAt(start - 1) == ':';
       return spliced(start, end, (followsColon ? " " : "") + flow(names, shape, value));
@@ -248,7 +263,9 @@ public final class YamlEditor {
         return spliced(end, end, ", " + flowItem(names, parentShape, value));
       }
       return insertLines(
-          end, block(sequence.getStartMark().getColumn(), names, parentShape, value), false);
+          end,
+          block(sequence.getStartMark().getColumn(), names, parentShape, value),
+          /* isSection= */ false);
     }
     if (!(parent instanceof MappingNode mapping)) {
       throw new IllegalArgumentException(names + " cannot stand below a single value");
@@ -258,6 +275,7 @@ public final class YamlEditor {
     if (isFlow(mapping)) {
       String entry = flowEntry(names, parentShape, value);
       int firstKey = index(firstEntry.getKeyNode().getStartMark());
+      // In JSON with one key on each line, the new key gets a line of its own.
       String comma =
           style.json() && startsLine(firstKey) ? "," + lineEnd + " ".repeat(column(mapping)) : ", ";
       return predecessor
@@ -267,6 +285,7 @@ public final class YamlEditor {
     String block = block(column(mapping), names, parentShape, value);
     for (NodeTuple tuple : mapping.getValue()) {
       Mark key = tuple.getKeyNode().getStartMark();
+      // A key after the dash of a list item does not start its line, and no line can go above it.
       if (parentShape.precedes(names.get(0), key(tuple)) && startsLine(index(key))) {
         int insertionPoint = aboveComments(lineStart(index(key)));
         return spliced(insertionPoint, insertionPoint, block);
@@ -274,6 +293,8 @@ public final class YamlEditor {
     }
     boolean isTopLevel = column(mapping) == 0 && parentShape == shape;
     int firstKey = index(firstEntry.getKeyNode().getStartMark());
+    // Without a predecessor the new key comes first, unless the first key follows the dash of a
+    // list item.
     if (predecessor.isEmpty() && startsLine(firstKey)) {
       int insertionPoint = aboveComments(lineStart(firstKey));
       return spliced(insertionPoint, insertionPoint, block);
@@ -281,7 +302,10 @@ public final class YamlEditor {
     return insertLines(end(predecessor.orElse(firstEntry)), block, isTopLevel);
   }
 
-  /** The last field in the text that belongs before a new one; the last of all for free names. */
+  /**
+   * The last key in the text that the shape orders before a new one; the very last key if the shape
+   * does not order the new one.
+   */
   private static Optional<NodeTuple> predecessorOf(
       MappingNode mapping, String name, YamlShape shape) {
     List<String> order = shape.order();
@@ -295,10 +319,16 @@ public final class YamlEditor {
     return predecessor;
   }
 
-  /** Inserts whole lines after the line in which something ends. */
+  /**
+   * Inserts whole lines after the line in which something ends.
+   *
+   * @param after the offset of that end
+   * @param isSection whether the lines are a new top-level key
+   */
   private String insertLines(int after, String block, boolean isSection) {
     int insertionPoint =
         after > 0 && text.charAt(after - 1) == '\n' ? after : text.indexOf('\n', after) + 1;
+    // No line break follows, so the lines go to the end of the text.
     if (insertionPoint == 0) {
       insertionPoint = text.length();
     }

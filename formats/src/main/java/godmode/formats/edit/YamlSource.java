@@ -62,6 +62,7 @@ public final class YamlSource {
    *
    * @param whole the text of the whole file
    * @param isItem whether it is an item of a Kubernetes {@code List}
+   * @param isJson whether the file is JSON
    * @param firstEdit the text before this offset is that of the file as it was opened
    */
   private record Frame(
@@ -83,6 +84,7 @@ public final class YamlSource {
   /** Only this document is parsed, so that an edit in a large bundle of manifests is quick. */
   private final String text;
 
+  /** Whether {@code text} may differ from the range of the frame. */
   private final boolean isEdited;
 
   /** The new texts of other files, if this document is a new file. */
@@ -100,7 +102,10 @@ public final class YamlSource {
 
   private static YamlSource of(Frame frame) {
     return new YamlSource(
-        frame, frame.whole().substring(frame.start(), frame.end()), false, List.of());
+        frame,
+        frame.whole().substring(frame.start(), frame.end()),
+        /* isEdited= */ false,
+        List.of());
   }
 
   /** Whether the name of a file says that it is YAML or JSON. */
@@ -132,8 +137,16 @@ public final class YamlSource {
     }
     int end = nextSeparator < separators.length ? separators[nextSeparator] : text.length();
     YamlSource document =
-        of(new Frame(location.file(), text, start, end, false, isJson(location.file(), text)));
+        of(
+            new Frame(
+                location.file(),
+                text,
+                start,
+                end,
+                /* isItem= */ false,
+                isJson(location.file(), text)));
     boolean isList = document.scalar(path("kind")).filter(it -> it.endsWith("List")).isPresent();
+    // The items of a template are not edited on their own, because Helm actions may span them.
     return isList && !document.isTemplate() ? document.itemAt(location) : document;
   }
 
@@ -147,7 +160,7 @@ public final class YamlSource {
     boolean isFlowList = isFlow(path("items"));
     Span span = isFlowList ? span(itemPath) : lines(itemPath);
     int end = isFlowList ? span.end() : Lines.next(frame.whole(), span.end());
-    return of(new Frame(file, frame.whole(), span.start(), end, true, isJson()));
+    return of(new Frame(file, frame.whole(), span.start(), end, /* isItem= */ true, isJson()));
   }
 
   private static boolean isBlank(String yaml) {
@@ -156,6 +169,7 @@ public final class YamlSource {
 
   private Node root() {
     if (root == null) {
+      // The cache holds only whole documents as they are written in their file.
       root =
           isEdited || frame.isItem()
               ? parse()
@@ -207,6 +221,7 @@ public final class YamlSource {
           masked.substring(Lines.start(text, action.start()), action.start()).isBlank();
       for (int i = action.start(); i < action.end(); i++) {
         char c = text.charAt(i);
+        // The later lines of an action start their lines too.
         startsLine |= c == '\n';
         if (c != '\n' && c != '\r') {
           masked.setCharAt(i, startsLine ? ' ' : 'x');
@@ -235,6 +250,7 @@ public final class YamlSource {
 
   /** The text of the file that was opened, followed by that of a new file if there is one. */
   public List<NewText> texts() {
+    // The two numbers are the lengths of the unchanged start and end of the file.
     NewText ownText =
         new NewText(file, text(), frame.firstEdit(), frame.whole().length() - frame.end());
     return Stream.concat(otherFiles.stream(), Stream.of(ownText)).toList();
@@ -382,7 +398,9 @@ public final class YamlSource {
     for (int i = 0; i < path.size(); i++) {
       Optional<Node> next = YamlEditor.child(current, path.get(i));
       if (next.isEmpty()) {
-        if (i < path.size() - 1 && isMerged(current, path.get(i), 0)) {
+        // A new collection under this key would hide the whole collection that a merge key
+        // supplies.
+        if (i < path.size() - 1 && isMerged(current, path.get(i), /* depth= */ 0)) {
           throw sharedAnchorRefusal(path.get(i));
         }
         // A scalar in place of a collection is a masked Helm action or another value that must not
@@ -483,6 +501,8 @@ public final class YamlSource {
   public YamlSource addObject(String apiVersion, String kind) {
     String whole = text();
     String lineEnding = Lines.ending(whole);
+    // In "items: [{…}]" the items are separated by commas. An item in braces after a dash is still
+    // in a block list.
     boolean isFlowItem = frame.isItem() && isFlow(path()) && !text.stripLeading().startsWith("-");
     int column = ((MappingNode) root()).getValue().get(0).getKeyNode().getStartMark().getColumn();
     int documentEnd = frame.start() + text.length();
@@ -507,14 +527,22 @@ public final class YamlSource {
       String initials = kind.replaceAll("[a-z]", "").toLowerCase(Locale.ROOT);
       // The initials of the kind go before the extension: db.json becomes db-pvc.json.
       Frame newFileFrame =
-          new Frame(file.replaceFirst("\\.\\w+$", "-" + initials + "$0"), "", 0, 0, false, true);
+          new Frame(
+              file.replaceFirst("\\.\\w+$", "-" + initials + "$0"),
+              "",
+              0,
+              0,
+              /* isItem= */ false,
+              /* isJson= */ true);
+      // The new file copies the indentation of this one, unless that starts its keys on the line of
+      // the brace.
       String innerIndent =
           text.stripLeading().startsWith("{" + lineEnding) ? " ".repeat(column) : "  ";
       added =
           new YamlSource(
               newFileFrame,
               jsonObject(apiVersion, innerIndent, "", lineEnding) + lineEnding,
-              true,
+              /* isEdited= */ true,
               texts());
     } else {
       added =
@@ -547,7 +575,7 @@ public final class YamlSource {
         new Frame(
             file, whole, start, start, emptyFrame.isItem(), emptyFrame.isJson(), frame.firstEdit()),
         document,
-        true,
+        /* isEdited= */ true,
         otherFiles);
   }
 
@@ -560,6 +588,7 @@ public final class YamlSource {
   }
 
   private YamlEditor editor() {
+    // The style comes from this document, or else from the text before it.
     String styleSample = head(text, text.length()) + head(frame.whole(), frame.start());
     return new YamlEditor(
         text, Optional.of(root()), new AnyShape(), YamlStyle.of(styleSample, isJson()));

@@ -7,7 +7,9 @@ import java.util.regex.Pattern;
 /**
  * How new YAML is laid out.
  *
+ * @param indent the number of spaces for each level
  * @param indentsLists whether the dashes of a list are indented below its key
+ * @param json whether the file is JSON
  * @param keys quotes a key where that is needed
  */
 public record YamlStyle(
@@ -31,6 +33,7 @@ public record YamlStyle(
       if (nesting.group(3).equals("-")) {
         listIndent = listIndent < 0 ? step : listIndent;
       } else if (indent == 0 && step > 0 && !nesting.group(3).equals("#")) {
+        // Only a deeper line is nested, and a comment may have any indentation.
         indent = step;
       }
     }

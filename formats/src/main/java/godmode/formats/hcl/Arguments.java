@@ -10,6 +10,9 @@ import java.util.Optional;
  *
  * @param all the evaluated arguments, in order
  * @param at the range of the whole call, which becomes the position of its result
+ * @param budget limits the work of the whole evaluation
+ * @param typing strict if types matter as in Terraform; textual if scalars are compared by their
+ *     texts, as in CloudFormation
  */
 record Arguments(List<Value> all, Span at, EvaluationBudget budget, Typing typing) {
   /** Ends a call because an argument is unknown, missing or of another type. */
@@ -17,7 +20,7 @@ record Arguments(List<Value> all, Span at, EvaluationBudget budget, Typing typin
     private static final long serialVersionUID = 1L;
 
     Unusable() {
-      super(null, null, false, false);
+      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
   }
 

@@ -16,7 +16,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Terraform's functions on lists, sets and maps. */
+/**
+ * Terraform's functions on lists, sets and maps. With textual typing, as in CloudFormation and
+ * Terraform 0.11, their type checks and conversions are skipped. A failed {@code require} ends the
+ * call without a known result.
+ */
 final class CollectionFunctions {
   /** Terraform's own limit for {@code range}. */
   private static final int RANGE_MAX = 1024;
@@ -43,8 +47,8 @@ final class CollectionFunctions {
               sequenceLike(arguments, arguments.get(0), parts(arguments, Element::value));
           case "concat" -> concat(arguments);
           case "setunion" -> set(arguments, concatenated(arguments));
-          case "setsubtract" -> filteredByOtherSets(arguments, false);
-          case "setintersection" -> filteredByOtherSets(arguments, true);
+          case "setsubtract" -> filteredByOtherSets(arguments, /* keepsShared= */ false);
+          case "setintersection" -> filteredByOtherSets(arguments, /* keepsShared= */ true);
           case "setproduct" -> product(arguments);
           case "flatten" -> arguments.result(flattened(arguments.list(0), new ArrayList<>()));
           case "compact" -> compact(arguments);
@@ -107,6 +111,7 @@ final class CollectionFunctions {
   private static Value converted(Arguments arguments, Type.Kind kind) {
     Value value = arguments.get(0);
     boolean hasFittingKind = kind == Type.Kind.MAP ? value.isMap() : value.isList();
+    // Null and unknown values pass through, and only get the type of the collection.
     require(hasFittingKind || value.isNull() || !value.isKnown());
     if (!hasFittingKind) {
       Value nullOrUnknown =
@@ -149,6 +154,7 @@ final class CollectionFunctions {
 
   private static Value distinct(Arguments arguments) {
     Value list = arguments.listOf(elementType(arguments.get(0)), arguments.list(0));
+    // The conversion gives an unknown value instead of a list if the items have no common type.
     return list.isList() ? sequenceLike(arguments, list, SetOrder.distinct(list.items())) : list;
   }
 
@@ -225,6 +231,8 @@ final class CollectionFunctions {
       // The next rows are paid for before they are built; each has i + 1 items.
       arguments.budget().spend((i + 1L) * rows.size() * arguments.list(i).size());
       Value column = arguments.listOf(elementType(arguments.get(i)), arguments.list(i));
+      // The conversion has failed, because the items have no common type; its unknown value is the
+      // result.
       if (!column.isList()) {
         return column;
       }
@@ -347,6 +355,8 @@ final class CollectionFunctions {
     if (types.isEmpty() || types.stream().anyMatch(type -> type.kind() == Type.Kind.OBJECT)) {
       return object;
     } else if (types.stream().anyMatch(type -> type.kind() != Type.Kind.MAP)) {
+      // An argument that is neither a map nor an object is null or has an unknown type, so the type
+      // of the result is unknown too.
       return object.withType(Type.UNKNOWN);
     }
     return types.stream().allMatch(types.get(0)::equals) ? object.withType(types.get(0)) : object;
@@ -360,6 +370,7 @@ final class CollectionFunctions {
     }
     Value object = Value.map(arguments.at(), entries);
     Type valuesType = arguments.get(1).type();
+    // A tuple of values gives an object, and a list gives a map.
     return switch (valuesType.kind()) {
       case TUPLE -> object;
       case LIST -> object.withType(Type.collection(Type.Kind.MAP, valuesType.element()));

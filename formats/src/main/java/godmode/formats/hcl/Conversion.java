@@ -22,6 +22,8 @@ public final class Conversion {
 
   /** Objects lose the attributes that the type lacks, and get the defaults of optional ones. */
   public Value convert(Value value, Type type) {
+    // Anything fits "any", and an error stays an error. A null or unknown value has no content, so
+    // only its type changes.
     if (type.kind() == Kind.ANY || value.kind() == Value.Kind.ERROR) {
       return value;
     } else if (value.isNull() || !value.isKnown()) {
@@ -97,6 +99,7 @@ public final class Conversion {
         .forEach(
             (name, attribute) -> {
               Value attributeValue = value.entries().get(name);
+              // Only optional attributes have a default, which also replaces an explicit null.
               Value defaultValue = type.optional().get(name);
               if (defaultValue != null && (attributeValue == null || attributeValue.isNull())) {
                 attributeValue = defaultValue;
@@ -124,6 +127,7 @@ public final class Conversion {
   Value withoutCollectionTypes(Value value) {
     return value.isNull()
         ? value.withType(Type.ANY)
+        // A resource has more attributes than it sets, and a copy would lose them.
         : value.isOfResource() ? value : withParts(value, this::withoutCollectionTypes);
   }
 

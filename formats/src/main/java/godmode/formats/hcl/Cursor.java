@@ -14,7 +14,7 @@ final class Cursor {
     final int offset;
 
     SyntaxError(String message, int offset) {
-      super(message, null, false, false);
+      super(message, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
       this.offset = offset;
     }
   }
@@ -24,6 +24,8 @@ final class Cursor {
 
   private final SourceLocation start;
   private final int[] lineStarts;
+
+  /** How many nested constructs are being parsed. */
   private int depth;
 
   /** {@code start} is the place of the first character; all lines begin in its column. */
@@ -72,13 +74,14 @@ final class Cursor {
     return isPresent;
   }
 
+  /** Takes a keyword, unless it is only the start of a longer name. */
   boolean takeWord(String word) {
     return !isNamePart(peek(word.length())) && take(word);
   }
 
   /** Skips blanks and line breaks, then requires a sign. */
   void expect(String sign) {
-    skip(true);
+    skip(/* lineBreaks= */ true);
     if (!take(sign)) {
       throw error("expected '" + sign + "'");
     }

@@ -46,6 +46,7 @@ public final class DocumentDecoder {
   /** {@code jsondecode} or {@code yamldecode}. */
   static Value decode(Arguments arguments, boolean isJson) {
     Value source = arguments.get(0);
+    // The result of jsonencode or yamlencode remembers the structure that it was made from.
     if (source.decoded().isPresent()) {
       return arguments.conversion().withoutCollectionTypes(source.decoded().get());
     }
@@ -66,6 +67,7 @@ public final class DocumentDecoder {
   private Value value(ConfigNode node) {
     Span span = YamlValueConverter.span(node);
     boolean hasStringTag = node.tag().matches("(!!|tag:yaml.org,2002:)str");
+    // The reader could not determine this node's value, and says why.
     if (node.isUnresolved()) {
       return Value.unknown(span, node.reason());
     } else if (!node.tag().isEmpty() && !hasStringTag) {

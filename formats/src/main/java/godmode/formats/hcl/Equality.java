@@ -29,6 +29,7 @@ final class Equality {
     // Comparing costs one step for every four units of weight.
     arguments.budget().spend((left.weight() + right.weight()) / 4);
     boolean hasEqualText = identity(left).equals(identity(right));
+    // With textual typing, as in CloudFormation, the types of scalars do not matter.
     if (!hasEqualText || arguments.typing() == Typing.TEXTUAL) {
       return Optional.of(hasEqualText);
     }

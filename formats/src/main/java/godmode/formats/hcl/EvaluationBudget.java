@@ -12,7 +12,11 @@ public final class EvaluationBudget {
     private static final long serialVersionUID = 1L;
 
     Exceeded() {
-      super("too many evaluation steps", null, false, false);
+      super(
+          "too many evaluation steps",
+          null,
+          /* enableSuppression= */ false,
+          /* writableStackTrace= */ false);
     }
   }
 
