@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The output of a template, mapped to the template lines that produced it. */
+/**
+ * The output of a template, mapped to the template lines that produced it. A {@link Part} is a
+ * range of the output with the location in a values file that it comes from.
+ */
 final class SourceMappedOutput {
   /** The maximum output length, in characters. */
   static final int LENGTH_MAX = 5 * 1024 * 1024;
@@ -15,15 +18,20 @@ final class SourceMappedOutput {
   /**
    * A span of the output.
    *
-   * @param start position of its first character
-   * @param line in the template, of the first character
-   * @param follows whether its further lines map to consecutive template lines
-   * @param doubt why it may be absent; empty if it is certain
+   * @param start the offset of its first character in the output
+   * @param line the line in the template that produced its first character
+   * @param column the column in that line
+   * @param follows whether its further lines map to consecutive template lines, as for literal text
+   * @param doubt why it may be absent, such as a condition with an unknown value; empty if it is
+   *     certain
    */
   record Segment(int start, int line, int column, boolean follows, UnresolvedReason doubt) {}
 
   private final TracedTextBuilder output = new TracedTextBuilder();
+
+  /** The template's own text, if it is a value that {@code tpl} renders; empty for a file. */
   private final Optional<TracedYaml> templateValue;
+
   private final List<Segment> segments = new ArrayList<>();
   private final List<Part> branches = new ArrayList<>();
 
@@ -47,12 +55,12 @@ final class SourceMappedOutput {
   void write(TemplateNode.Text literal) {
     List<Part> origins =
         templateValue.isPresent() ? templateValue.get().partsOf(literal) : List.of();
-    write(literal.text(), origins, literal.line(), literal.column(), true);
+    write(literal.text(), origins, literal.line(), literal.column(), /* follows= */ true);
   }
 
   /** Writes the text of a value that an expression prints. */
   void write(String printed, Object value, int line, int column) {
-    write(printed, Traced.parts(value, printed), line, column, false);
+    write(printed, Traced.parts(value, printed), line, column, /* follows= */ false);
   }
 
   private void write(String addedText, List<Part> origins, int line, int column, boolean follows) {
@@ -80,8 +88,8 @@ final class SourceMappedOutput {
   }
 
   /** Records that the output since an offset is the branch that a value has selected. */
-  void decidedBy(SourceLocation value, int start) {
-    branches.add(new Part(start, length(), value));
+  void decidedBy(SourceLocation valueLocation, int start) {
+    branches.add(new Part(start, length(), valueLocation));
   }
 
   /**

@@ -16,7 +16,10 @@ final class TemplateFiles {
 
   private final RepositorySnapshot snapshot;
   private final ProblemSink problems;
+
+  /** The text of each file by its path; empty if it cannot be read. */
   private final Map<String, Optional<String>> templateTexts = new HashMap<>();
+
   private final Map<String, Optional<TemplateParser.Parsed>> parsedByPath = new HashMap<>();
 
   TemplateFiles(RepositorySnapshot snapshot, ProblemSink problems) {

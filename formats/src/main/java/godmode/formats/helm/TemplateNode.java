@@ -66,7 +66,11 @@ sealed interface TemplateNode {
       int column)
       implements TemplateNode {}
 
-  /** {@code template} and {@code block}: a named template written in place. */
+  /**
+   * {@code template} and {@code block}: a named template written in place.
+   *
+   * @param dot the argument, which the named template sees as {@code .}
+   */
   record Template(String name, Expression dot, int line, int column) implements TemplateNode {}
 
   /**

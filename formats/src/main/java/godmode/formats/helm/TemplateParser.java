@@ -19,7 +19,12 @@ final class TemplateParser {
   private int nextPieceIndex;
   private int nestingDepth;
 
-  /** What ended a block: {@code end} or {@code else} with what follows it. */
+  /**
+   * The action that ended a block.
+   *
+   * @param word {@code end} or {@code else}
+   * @param rest the tokens after that word, as in {@code else if .Values.enabled}
+   */
   private record Ending(String word, List<Token> rest, int line, int column) {}
 
   /** The ending of the block that was parsed last. Its word is empty at the end of the file. */
@@ -39,7 +44,7 @@ final class TemplateParser {
   /** Throws {@link InvalidTemplateException} with the line. */
   static Parsed parse(String text) {
     TemplateParser parser = new TemplateParser(text);
-    List<TemplateNode> nodes = parser.block("");
+    List<TemplateNode> nodes = parser.block(/* openingKeyword= */ "");
     if (!parser.ending.word().isEmpty()) {
       throw new InvalidTemplateException(
           "'" + parser.ending.word() + "' has no matching block", parser.ending.line());
@@ -50,12 +55,12 @@ final class TemplateParser {
   private void split(String text) {
     int line = 1;
     int column = 1;
-    int from = 0;
+    int offset = 0;
     boolean trimsAfterAction = false;
-    while (from < text.length()) {
-      int open = text.indexOf("{{", from);
-      String literalText = text.substring(from, open < 0 ? text.length() : open);
-      boolean trimsBeforeAction = open >= 0 && trimsBefore(text, open + 2);
+    while (offset < text.length()) {
+      int openOffset = text.indexOf("{{", offset);
+      String literalText = text.substring(offset, openOffset < 0 ? text.length() : openOffset);
+      boolean trimsBeforeAction = openOffset >= 0 && trimsBefore(text, openOffset + 2);
       int trimmedLength =
           trimsAfterAction ? literalText.length() - literalText.stripLeading().length() : 0;
       String keptText =
@@ -64,16 +69,16 @@ final class TemplateParser {
               : literalText.substring(trimmedLength);
       int[] keptPosition = advance(line, column, literalText.substring(0, trimmedLength));
       if (!keptText.isEmpty()) {
-        pieces.add(new Piece(false, keptText, keptPosition[0], keptPosition[1]));
+        pieces.add(new Piece(/* action= */ false, keptText, keptPosition[0], keptPosition[1]));
       }
       int[] position = advance(line, column, literalText);
       line = position[0];
       column = position[1];
-      if (open < 0) {
+      if (openOffset < 0) {
         return;
       }
-      int close = close(text, open, line);
-      String actionSource = text.substring(open + 2, close);
+      int closeOffset = close(text, openOffset, line);
+      String actionSource = text.substring(openOffset + 2, closeOffset);
       // A dash is a trim marker only when set apart, as in {{ 1 -}}.
       trimsAfterAction =
           actionSource.endsWith("-")
@@ -83,13 +88,14 @@ final class TemplateParser {
               trimsBeforeAction ? 1 : 0,
               Math.max(
                   trimsBeforeAction ? 1 : 0, actionSource.length() - (trimsAfterAction ? 1 : 0)));
+      // A comment produces no output.
       if (!action.strip().startsWith("/*")) {
-        pieces.add(new Piece(true, action.strip(), line, column));
+        pieces.add(new Piece(/* action= */ true, action.strip(), line, column));
       }
-      position = advance(line, column, text.substring(open, close + 2));
+      position = advance(line, column, text.substring(openOffset, closeOffset + 2));
       line = position[0];
       column = position[1];
-      from = close + 2;
+      offset = closeOffset + 2;
     }
   }
 
@@ -97,6 +103,8 @@ final class TemplateParser {
   private static boolean trimsBefore(String text, int contentOffset) {
     String start = text.substring(contentOffset, Math.min(text.length(), contentOffset + 3));
     return start.startsWith("-")
+        // The dash is also a trim marker in an otherwise empty action, and directly before a
+        // comment.
         && (start.equals("-}}")
             || start.equals("-/*")
             || (start.length() > 1 && Character.isWhitespace(start.charAt(1))));
@@ -113,9 +121,11 @@ final class TemplateParser {
   }
 
   /** Where an action ends; braces in its texts and comments do not count. */
-  private static int close(String text, int open, int line) {
-    int i = open + 2;
+  private static int close(String text, int openOffset, int line) {
+    int i = openOffset + 2;
     String start = text.substring(i, Math.min(text.length(), i + 4));
+    // A leading comment, with or without a trim marker, is skipped first, because it may hold
+    // unpaired quotes.
     if (start.startsWith("/*") || start.startsWith("- /*") || start.startsWith("-/*")) {
       i = text.indexOf("*/", i);
       i = i < 0 ? text.length() : i + 2;
@@ -222,6 +232,7 @@ final class TemplateParser {
       case "template" -> {
         String name = rest.next().text();
         Expression dot =
+            // Without an argument, the named template gets nil as its dot.
             rest.peek().kind() == Kind.END
                 ? new Expression.Literal(TemplateValueOperations.NOTHING)
                 : rest.pipeline();

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 
 /**
  * Operations on template values: strings, {@code Long}, {@code Double}, {@code Boolean}, lists,
- * maps with string keys, {@link #NOTHING} and {@link Unknown}. All but the last two may be {@link
- * Traced}.
+ * maps with string keys, {@link #NOTHING} and {@link Unknown}. All but the last two may be wrapped
+ * in a {@link Traced}, which notes where in a values file they come from; {@code Traced.plain}
+ * unwraps them.
  */
 final class TemplateValueOperations {
   /** Go's nil: an unset value. */
@@ -34,8 +35,8 @@ final class TemplateValueOperations {
 
   /** A value that cannot be computed from the repository. */
   record Unknown(UnresolvedReason reason) {
-    Unknown(String clause) {
-      this(UnresolvedReason.of(clause));
+    Unknown(String reasonText) {
+      this(UnresolvedReason.of(reasonText));
     }
   }
 
@@ -66,6 +67,7 @@ final class TemplateValueOperations {
     return !isNothing(value);
   }
 
+  /** Parses a number. Text that is not a number gives 0, as in Sprig's conversions. */
   static Object number(String text) {
     try {
       if (text.startsWith("0x") || text.startsWith("0X")) {
@@ -152,6 +154,8 @@ final class TemplateValueOperations {
       value.items().forEach(item -> items.add(of(item)));
       return items;
     }
+    // An unresolved node has a value that the repository does not show. A partly known string stays
+    // a string, with a marker for each gap.
     if (value.isUnresolved()) {
       Unknown unknown = new Unknown(value.unresolvedReason());
       return value.tag().equals(TEXT_TAG)
@@ -165,8 +169,9 @@ final class TemplateValueOperations {
       return value.written();
     }
     // Helm reads YAML through JSON, which has one number type.
-    Optional<Object> flag = value.flag().map(isSet -> (Object) isSet);
-    return flag.or(() -> GoNumbers.read(value.written()).map(number -> (Object) number))
+    Optional<Object> booleanValue = value.flag().map(isSet -> (Object) isSet);
+    return booleanValue
+        .or(() -> GoNumbers.read(value.written()).map(number -> (Object) number))
         .orElse(value.written());
   }
 

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Matches the characters of a text to those of its spelling in YAML or JSON, which adds quotes,
- * escapes and indentation. If they do not match, no origins carry over.
+ * escapes and indentation. A {@link Part} is a range of characters with its origin, the location in
+ * a values file that it was copied from. If the characters do not match, no origins carry over.
  */
 final class TextAlignment {
   /** What indentation, single quotes and the header of a block scalar add. */
@@ -73,6 +74,7 @@ final class TextAlignment {
     }
     int firstOffset = offsets[0];
     List<Part> moved = new ArrayList<>();
+    // The overlapping parts are cut to the range, and counted from its start.
     for (Part part :
         ValueOrigins.overlapping(parts, firstOffset, offsets[offsets.length - 1] + 1)) {
       int start = index(firstOffset + part.start());

@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
 
 /**
  * The string functions of Go templates and Sprig. Sprig takes the subject last, so that it can be
- * piped: {@code trimSuffix "-" name}, {@code replace old new text}.
+ * piped: {@code trimSuffix "-" name}, {@code replace old new text}. The imported {@code text}
+ * returns the argument at an index as a string, and {@code whole} converts a value to an integer.
  */
 final class TextFunctions {
   /** The maximum result length, in characters. */
@@ -43,6 +44,7 @@ final class TextFunctions {
 
   private TextFunctions() {}
 
+  /** Returns the result of a function; empty if the name is not that of a string function. */
   static Optional<Object> call(String name, List<Object> arguments) {
     Optional<Object> result =
         plainFunction(name, arguments).or(() -> regexFunction(name, arguments));
@@ -195,6 +197,7 @@ final class TextFunctions {
         : text.substring((int) Math.max(0, size + length));
   }
 
+  /** Implements {@code substr}, for which a negative end means the end of the text. */
   private static String part(String text, long from, long to) {
     int start = (int) Math.max(0, Math.min(text.length(), from));
     int end = to < 0 ? text.length() : (int) Math.max(start, Math.min(text.length(), to));
@@ -223,6 +226,7 @@ final class TextFunctions {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("*", "%2A").replace("%7E", "~");
   }
 
+  /** Formats the arguments, and keeps for each the location in a values file that it comes from. */
   private static Object printf(String format, List<Object> arguments) {
     TracedTextBuilder text = new TracedTextBuilder();
     Matcher verbs = VERB.matcher(format);
@@ -277,6 +281,7 @@ final class TextFunctions {
     int point = flags.indexOf('.');
     String precision = point < 0 ? "6" : "0" + flags.substring(point + 1);
     String text =
+        // The precision is capped, so that a template cannot exhaust the memory.
         String.format(Locale.ROOT, "%." + Math.min(99, Integer.parseInt(precision)) + "f", number);
     return padded(point < 0 ? flags : flags.substring(0, point), text);
   }
@@ -304,6 +309,7 @@ final class TextFunctions {
     }
     try {
       Matcher matcher = Pattern.compile(pattern).matcher(new BudgetedRegexInput(input));
+      // A third argument is a replacement, which may be inserted at every character of the input.
       RenderBudget.checkSize(
           arguments.size() > 2 ? (long) input.length() * text(arguments, 2).length() : 0);
       return switch (name) {

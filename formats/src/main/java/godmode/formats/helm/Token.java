@@ -9,13 +9,21 @@ package godmode.formats.helm;
 record Token(Kind kind, String text, boolean spaced) {
   /** What a token is. */
   enum Kind {
+
+    /** A string literal. */
     TEXT,
     NUMBER,
     WORD,
+
+    /** A name after a dot, such as {@code .Values}. */
     FIELD,
     DOT,
     VARIABLE,
+
+    /** An operator or punctuation, such as {@code :=} or {@code |}. */
     SIGN,
+
+    /** The end of the action. */
     END
   }
 

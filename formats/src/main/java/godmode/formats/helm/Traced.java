@@ -22,7 +22,11 @@ sealed interface Traced {
    */
   record Written(Object value, SourceLocation at, SourceLocation keyAt) implements Traced {}
 
-  /** A scalar whose text has parts from several places, or from the lines of a block. */
+  /**
+   * A scalar whose text has parts from several places, or from the lines of a block scalar.
+   *
+   * @param parts the ranges of its text, each with the location that it is copied from
+   */
   record Composed(Object value, List<Part> parts) implements Traced {}
 
   /** A scalar with the origins of its text, if it has any. */

@@ -4,7 +4,10 @@ import godmode.core.fact.ValueOrigins.Part;
 import java.util.List;
 import java.util.Set;
 
-/** Decides which results of template functions keep the origin of an argument. */
+/**
+ * Decides which results of template functions keep the origin of an argument: the location in a
+ * values file that a {@link Traced} value was copied from.
+ */
 final class TracedFunctions {
 
   /**
@@ -50,6 +53,8 @@ final class TracedFunctions {
 
   /** A result with the origin of the last argument, if it still spells that argument. */
   static Object result(String function, List<Object> arguments, Object result) {
+    // In a pipeline, the subject is the last argument. Only a string or a number can still spell
+    // it.
     if (arguments.isEmpty()
         || !(arguments.get(arguments.size() - 1) instanceof Traced lastArgument)
         || !(result instanceof String || result instanceof Number)) {
@@ -81,14 +86,20 @@ final class TracedFunctions {
       }
       case "quote", "squote" ->
           // The alignment starts at 1, after the opening quote. Only double quotes use escapes.
+          // With several arguments, the result does not start with the last one.
           arguments.size() == 1
-              ? aligned(lastArgument, result, 1, function.equals("quote"))
+              ? aligned(lastArgument, result, /* start= */ 1, function.equals("quote"))
               : result;
-      case "indent", "nindent" -> aligned(lastArgument, result, 0, false);
+      case "indent", "nindent" ->
+          aligned(lastArgument, result, /* start= */ 0, /* hasEscapes= */ false);
       default -> result;
     };
   }
 
+  /**
+   * Returns the result with the argument's origins, moved to where its characters are in the
+   * result.
+   */
   private static Object aligned(Traced argument, Object result, int start, boolean hasEscapes) {
     String text = TemplateValueOperations.text(argument);
     List<Part> parts = Traced.parts(argument, text);

@@ -5,7 +5,10 @@ import godmode.core.fact.ValueOrigins.Part;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds a text together with the origins of its parts. */
+/**
+ * Builds a text together with the origins of its parts. An origin is the location in a values file
+ * from which a range of the text was copied.
+ */
 final class TracedTextBuilder {
   final StringBuilder text = new StringBuilder();
   private final List<Part> parts = new ArrayList<>();
@@ -27,6 +30,7 @@ final class TracedTextBuilder {
 
   /** Records that the text since an offset spells a value, perhaps quoted or indented. */
   void spelled(Object value, int start) {
+    // A written value has a single origin, while a composed one has one for each range of its text.
     if (value instanceof Traced.Written written) {
       parts.add(new Part(start, text.length(), written.at()));
     } else if (value instanceof Traced.Composed composed) {

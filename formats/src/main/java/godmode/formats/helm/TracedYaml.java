@@ -58,6 +58,7 @@ final class TracedYaml {
   /** The origins of the literal text that a template in this text has at a line and column. */
   List<Part> partsOf(TemplateNode.Text literal) {
     int start = offset(literal.line(), literal.column());
+    // Only text that appears here unchanged can be mapped by its offset.
     return text.startsWith(literal.text(), start)
         ? ValueOrigins.overlapping(parts, start, start + literal.text().length())
         : List.of();
@@ -71,6 +72,7 @@ final class TracedYaml {
     int start = offset(scalar.textPlace());
     String written = scalar.written();
     boolean hasEscapes = start > 0 && text.charAt(start - 1) == '"';
+    // A scalar with escapes or indentation differs from its source, so its characters are aligned.
     return text.startsWith(written, start)
         ? ValueOrigins.overlapping(parts, start, start + written.length())
         : TextAlignment.of(written, text, start, hasEscapes).toText(parts);
@@ -114,6 +116,7 @@ final class TracedYaml {
         && origins.get(0).end() - origins.get(0).start() == node.written().length()) {
       return written(value, origins.get(0).origin(), keyPlace);
     }
+    // Only a string can be pieced together from several origins.
     return value instanceof String ? Traced.of(value, origins) : value;
   }
 

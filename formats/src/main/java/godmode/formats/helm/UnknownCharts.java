@@ -47,6 +47,7 @@ public final class UnknownCharts {
       }
       if (!mayHoldStore(chart)) {
         storelessCharts.putIfAbsent(chart.name(), chart.at());
+        // Each place that installs the chart is reported once.
       } else if (reportedCharts.add(chart.name() + " " + chart.at())) {
         problems.add(problemForOne(chart.name(), chart.at()));
       }

@@ -33,6 +33,7 @@ final class UnknownValueMarkers {
 
   private UnknownValueMarkers() {}
 
+  /** Returns the marker that stands for an unknown value in a string. */
   static String of(TemplateValueOperations.Unknown unknown) {
     String reason = UNSAFE.matcher(unknown.reason().text()).replaceAll("_");
     char cause = (char) (FIRST_CAUSE + CAUSES.indexOf(unknown.reason().cause()));
@@ -56,7 +57,8 @@ final class UnknownValueMarkers {
   private static UnresolvedReason decoded(String content) {
 
     int index = content.isEmpty() ? -1 : content.charAt(0) - FIRST_CAUSE;
-    // A function of the template may have changed the marker.
+    // A function of the template may have changed the marker, so that the character for the cause
+    // is missing.
     return index >= 0 && index < CAUSES.size()
         ? new UnresolvedReason(CAUSES.get(index), content.substring(1))
         : UnresolvedReason.of(content);
@@ -70,6 +72,7 @@ final class UnknownValueMarkers {
     return Optional.of(text)
         .filter(marked -> isIn(marked) && marked.contains("://"))
         .map(UnknownValueMarkers::shown)
+        // A damaged marker is not replaced by dots, and leaves the text unknown.
         .filter(shown -> !isIn(shown) && !CREDENTIALS.matcher(shown).replaceAll("").contains("…"));
   }
 

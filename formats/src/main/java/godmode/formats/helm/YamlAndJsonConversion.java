@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * Writes the values of Helm templates as YAML and JSON, and keeps track of where each part came
- * from.
+ * from. A value may be wrapped in a {@link Traced}, which holds its location in a values file;
+ * {@code Traced.plain} unwraps it.
  */
 final class YamlAndJsonConversion {
   /** The maximum output length, in characters. */
@@ -39,9 +40,9 @@ final class YamlAndJsonConversion {
   static Object yaml(Object value) {
     TracedTextBuilder out = new TracedTextBuilder();
     if (isNested(value)) {
-      yaml(value, 0, out);
+      yaml(value, /* depth= */ 0, out);
     } else {
-      writeLeaf(value, 0, out);
+      writeLeaf(value, /* depth= */ 0, out);
     }
     String text = out.text.toString().stripTrailing();
     return Traced.of(text, ValueOrigins.overlapping(out.parts(), 0, text.length()));
@@ -77,11 +78,12 @@ final class YamlAndJsonConversion {
   }
 
   /** Writes what introduces a value: its key, or its dash. */
-  private static void key(String writeKey, Object value, TracedTextBuilder text) {
+  private static void key(String introducer, Object value, TracedTextBuilder text) {
+    // If the value comes unchanged from a values file, the key is mapped to its location there.
     if (value instanceof Traced.Written written) {
-      text.append(writeKey, written.keyAt());
+      text.append(introducer, written.keyAt());
     } else {
-      text.text.append(writeKey);
+      text.text.append(introducer);
     }
   }
 
@@ -155,14 +157,14 @@ final class YamlAndJsonConversion {
   /** As {@code toJson} writes it, which is YAML, too. */
   static Object json(Object value) {
     TracedTextBuilder text = new TracedTextBuilder();
-    json(value, 0, text);
+    json(value, /* depth= */ 0, text);
     return text.value();
   }
 
   /** JSON with each value in a line of its own. */
   static Object lines(Object value) {
     TracedTextBuilder text = new TracedTextBuilder();
-    lines(value, 0, text);
+    lines(value, /* depth= */ 0, text);
     return text.value();
   }
 
@@ -261,7 +263,8 @@ final class YamlAndJsonConversion {
 
   private static void checkLimits(int depth, StringBuilder out) {
     if (depth > DEPTH_MAX || out.length() > LENGTH_MAX) {
-      throw new InvalidTemplateException("a value is too large or too deep to be written", 1);
+      throw new InvalidTemplateException(
+          "a value is too large or too deep to be written", /* line= */ 1);
     }
   }
 }

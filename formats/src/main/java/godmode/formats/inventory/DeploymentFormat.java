@@ -101,12 +101,15 @@ enum DeploymentFormat {
   }
 
   private final Pattern namePattern;
+
+  /** A text that the content must contain, as a quick test before the pattern; may be empty. */
   private final String marker;
+
   private final Pattern contentPattern;
   private final String advice;
 
   DeploymentFormat(String name, String content, String advice) {
-    this(name, "", content, advice);
+    this(name, /* marker= */ "", content, advice);
   }
 
   /**

@@ -90,13 +90,19 @@ public final class UnreadFileInventory {
     return List.copyOf(inventory.problems);
   }
 
-  /** Whether a path is an {@code .env} file, or a folder such as {@code .k8s} or the root. */
+  /**
+   * Whether a path is an {@code .env} file, or a hidden folder such as {@code .k8s} or the root. It
+   * counts only outside folders for tests, tools and vendored code.
+   */
   private static boolean isHiddenConfiguration(String path) {
     String name = RepositoryPath.name(path);
     String folder = name.startsWith(".env") ? RepositoryPath.folder(path) : path;
     return name.startsWith(".") && DeployablePathFilter.isDeployed(folder + "/");
   }
 
+  /**
+   * Whether the path may be deployed, unlike tests or vendored code, or the user named the file.
+   */
   private boolean isRelevant(String path) {
     return (DeployablePathFilter.isDeployed(path) && !LOCK_FILE.matcher(path).matches())
         || snapshot.file(path).filter(SourceFile::isExplicit).isPresent();
@@ -107,6 +113,7 @@ public final class UnreadFileInventory {
     problems.forEach(problem -> reportedFiles.add(problem.at().file()));
     for (SourceFile file : snapshot.files()) {
       String path = file.path();
+      // The content of a symbolic link counts as read if its target was read.
       if (!snapshot.isRead(file.realPath())
           && !reportedFiles.contains(path)
           && !IRRELEVANT_EXTENSIONS.contains(FileTypes.extension(path))) {
@@ -128,7 +135,11 @@ public final class UnreadFileInventory {
         .map(format -> new ReadProblem(SourceLocation.startOf(file.path()), format.advice()));
   }
 
-  /** Readers that recognize their files by content cannot recognize a broken one. */
+  /**
+   * Returns the first syntax error of a YAML file that the user named, that evidence cites, or that
+   * looks like a manifest. Readers that recognize their files by content cannot recognize a broken
+   * one.
+   */
   private static Optional<ReadProblem> syntaxError(SourceFile file, boolean isCited) {
     if (!FileTypes.mayBeYaml(file)) {
       return Optional.empty();
@@ -140,7 +151,8 @@ public final class UnreadFileInventory {
     if (!isExplicitYaml && !isCitedPlainYaml && !MANIFEST_OR_COMPOSE.matcher(text).find()) {
       return Optional.empty();
     }
-    // The expressions of a template parse as odd keys, and its branches as duplicates.
+    // Notices, such as duplicate keys, do not count in a template: its expressions parse as odd
+    // keys, and its branches as duplicates.
     YamlFile yaml = YamlReader.probe(file);
     return (yaml.templated() ? yaml.problems() : yaml.problemsAndNotices()).stream().findFirst();
   }
