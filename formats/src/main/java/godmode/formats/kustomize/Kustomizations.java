@@ -61,12 +61,16 @@ public final class Kustomizations {
   private final FileIndex files;
   private final Predicate<String> isDeployedPath;
   private final Map<String, KustomizationFile> byFolder = new TreeMap<>();
+
+  /** Caches the parsed manifests, which several overlays may share. */
   private final Map<String, YamlFile> manifestsByPath = new HashMap<>();
+
   private final List<KustomizeOutput> built = new ArrayList<>();
 
   /** The folder of the kustomization that lists each file of generators. */
   private final Map<String, String> generatorOwners = new HashMap<>();
 
+  /** The folders of the kustomizations that another one lists as a resource or a component. */
   private final Set<String> referencedFolders = new TreeSet<>();
 
   private Kustomizations(RepositorySnapshot snapshot, Predicate<String> isDeployedPath) {
@@ -122,6 +126,12 @@ public final class Kustomizations {
     built.add(finish(file.folder(), resources, bases));
   }
 
+  /**
+   * Substitutes the variables and returns the output of a build.
+   *
+   * @param bases the folders of all kustomizations that were visited; {@code folder} is removed
+   *     from it
+   */
   private KustomizeOutput finish(
       String folder, List<MutableResource> resources, Set<String> bases) {
     Vars vars = new Vars(buildState);
@@ -165,6 +175,7 @@ public final class Kustomizations {
       int slash = file.path().indexOf('/', folder.length() + 1);
       if (slash >= 0) {
         subfolders.add(file.path().substring(0, slash));
+        // The text test skips YAML files that are no Kubernetes manifests.
       } else if (FileTypes.isYaml(file.path()) && file.text().orElse("").contains("apiVersion")) {
         YamlReader.probe(file).roots().forEach(root -> add(root, resultResources));
       }
@@ -286,6 +297,7 @@ public final class Kustomizations {
     String text = reference.text().orElse("");
     Optional<String> path = RepositoryPath.resolve(file.folder(), text);
     if (REMOTE.matcher(text).matches()) {
+      // A skipped add-on hides no component, so it is not reported.
       if (!ADD_ON.matcher(text).find()) {
         buildState.problem(
             reference.place(),
@@ -328,6 +340,7 @@ public final class Kustomizations {
     // A List or a ConfigMapList only wraps other objects.
     if (kind.endsWith("List") && root.at("items").isPresent()) {
       root.at("items").get().items().forEach(item -> add(item, resultResources));
+      // Without a kind and a name, a document is no Kubernetes object.
     } else if (!kind.isEmpty() && root.text("metadata.name").isPresent()) {
       resultResources.add(new MutableResource(root));
     }

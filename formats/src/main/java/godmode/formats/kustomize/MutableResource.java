@@ -78,7 +78,9 @@ final class MutableResource {
                         metadataAndName.getKey(),
                         "name",
                         ConfigNode.scalar(
-                            metadataAndName.getValue().place(), deployedName(), true))))
+                            metadataAndName.getValue().place(),
+                            deployedName(),
+                            /* quoted= */ true))))
         .orElse(root);
   }
 

@@ -29,6 +29,7 @@ final class Patches {
 
   void apply(List<MutableResource> resources) {
     for (ConfigNode patch : file.items("patchesStrategicMerge")) {
+      // An entry is a patch written as a mapping, or a text with a path or inline YAML.
       for (ConfigNode root : patch.isMapping() ? List.of(patch) : documents(patch)) {
         applyByOwnName(root, resources);
       }
@@ -54,7 +55,8 @@ final class Patches {
             .filter(
                 option -> patch.get("options." + option).flatMap(ConfigNode::flag).orElse(false))
             .collect(Collectors.toSet());
-    // The operations of a JSON patch are one document; in files they also stand one by one.
+    // A patch applies to every object that its target selects, or without a target to the object
+    // that it names. The list is copied, because a patch can delete objects.
     for (ConfigNode root : roots) {
       if (target.isPresent()) {
         PatchTarget selector = new PatchTarget(target.get());
@@ -106,6 +108,7 @@ final class Patches {
 
   /** Applies a patch without a target to the objects that have its kind and name. */
   private void applyByOwnName(ConfigNode patch, List<MutableResource> resources) {
+    // Only a strategic merge patch, which is a mapping, names its own object.
     if (!patch.isMapping()) {
       buildState.problem(patch.place(), "this patch has no target; add a 'target'");
       return;
@@ -131,11 +134,12 @@ final class Patches {
               + " "
               + patchIdentity.name()
               + ", which is not among the resources; "
-              + (file.sets("helmCharts")
+              /* A chart may produce the object, and charts are not rendered here. */ + (file.sets(
+                      "helmCharts")
                   ? file.remedy()
                   : "unless one that was skipped has it, correct its kind or name"));
     }
-    targets.forEach(resource -> change(resource, patch, Set.of(), resources));
+    targets.forEach(resource -> change(resource, patch, /* enabledOptions= */ Set.of(), resources));
   }
 
   private void change(
@@ -153,6 +157,7 @@ final class Patches {
     Optional<ConfigNode> merged =
         StrategicMerge.merge(
             resource.root(), withoutIdentity(patch, enabledOptions), resource.isBuiltIn());
+    // There is no result if the patch deletes the object.
     merged.ifPresentOrElse(resource::change, () -> resources.remove(resource));
   }
 

@@ -61,7 +61,7 @@ final class Replacements {
       List<ConfigNode> paths = new ArrayList<>(items(target, "fieldPaths"));
       // Kustomize uses the name as the default field, for targets as for sources.
       if (paths.isEmpty()) {
-        paths.add(ConfigNode.scalar(target.place(), "metadata.name", true));
+        paths.add(ConfigNode.scalar(target.place(), "metadata.name", /* quoted= */ true));
       }
       for (MutableResource resource : resources) {
         if (selector.matches(resource)
@@ -99,7 +99,7 @@ final class Replacements {
     String[] parts = value.written().split(Pattern.quote(delimiter), -1);
     int index = index(options);
     return index >= 0 && index < parts.length
-        ? ConfigNode.scalar(value.place(), parts[index], true)
+        ? ConfigNode.scalar(value.place(), parts[index], /* quoted= */ true)
         : value;
   }
 
@@ -117,6 +117,10 @@ final class Replacements {
         .ifPresentOrElse(resource::change, () -> reportMissing(path, "field " + path.written()));
   }
 
+  /**
+   * The new value of a target field. With the option {@code delimiter}, only the part at {@code
+   * index} is replaced.
+   */
   private static ConfigNode changed(
       ConfigNode old, ConfigNode value, Optional<ConfigNode> options) {
     String delimiter = options.flatMap(optionMap -> optionMap.text("delimiter")).orElse("");
@@ -134,7 +138,7 @@ final class Replacements {
     } else {
       parts.set(index, value.written());
     }
-    return ConfigNode.scalar(value.place(), String.join(delimiter, parts), true);
+    return ConfigNode.scalar(value.place(), String.join(delimiter, parts), /* quoted= */ true);
   }
 
   private static int index(Optional<ConfigNode> options) {

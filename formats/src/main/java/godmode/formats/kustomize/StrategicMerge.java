@@ -89,6 +89,7 @@ final class StrategicMerge {
                 .filter(name -> patch.items().stream().anyMatch(item -> item.at(name).isPresent()))
                 .findFirst()
             : Optional.empty();
+    // Without a key to merge by, or a list to merge into, the patch replaces the value.
     return mergeKey.isPresent() && baseValue.filter(ConfigNode::isSequence).isPresent()
         ? list(mergeKey.get(), baseValue.get(), patch)
         : withoutDirectives(patch);
@@ -132,10 +133,13 @@ final class StrategicMerge {
     }
     List<ConfigNode> items = new ArrayList<>();
     for (ConfigNode item : patch.items()) {
+      // Items with a directive such as "delete" or "replace" are dropped, because there is no base
+      // list to apply it to. An item with "merge" is data, and loses only the directive.
       if (item.at(DIRECTIVE).isEmpty() || directive(item).equals("merge")) {
         items.add(ConfigTreeCopier.without(item, DIRECTIVE));
       }
     }
+    // A list without directives is returned unchanged.
     return patch.items().stream().anyMatch(item -> item.at(DIRECTIVE).isPresent())
         ? ConfigNode.sequence(patch.place(), items)
         : patch;

@@ -38,8 +38,18 @@ final class Transformers {
       String namespacePath =
           resource.kind().equals("Namespace") ? "metadata.name" : "metadata.namespace";
       file.root().at("namespace").ifPresent(value -> set(resource, namespacePath, value));
-      file.root().at("commonLabels").ifPresent(labels -> label(resource, labels, true, true));
+      file.root()
+          .at("commonLabels")
+          .ifPresent(
+              labels ->
+                  label(
+                      resource,
+                      labels,
+                      /* includesSelectors= */ true,
+                      /* includesTemplates= */ true));
       for (ConfigNode labels : file.items("labels")) {
+        // In Kustomize, includeSelectors implies includeTemplates, because a selector must match
+        // the pods.
         boolean includesSelectors =
             labels.at("includeSelectors").flatMap(ConfigNode::flag).orElse(false);
         boolean includesTemplates =
@@ -140,9 +150,9 @@ final class Transformers {
   }
 
   /** Applies one entry of {@code images} to every container, wherever the containers are. */
-  private static ConfigNode images(ConfigNode node, ConfigNode change) {
+  private static ConfigNode images(ConfigNode node, ConfigNode imageOverride) {
     if (node.isSequence()) {
-      return ConfigTreeCopier.map(node, item -> images(item, change));
+      return ConfigTreeCopier.map(node, item -> images(item, imageOverride));
     }
     ConfigNode result = node;
     for (ConfigNode.Entry entry : node.entries()) {
@@ -153,14 +163,16 @@ final class Transformers {
               ? ConfigTreeCopier.map(
                   entry.value(),
                   container ->
-                      ConfigTreeCopier.change(container, "image", image -> image(image, change)))
-              : images(entry.value(), change);
+                      ConfigTreeCopier.change(
+                          container, "image", image -> image(image, imageOverride)))
+              : images(entry.value(), imageOverride);
       result = ConfigTreeCopier.with(result, entry.key(), value);
     }
     return result;
   }
 
-  private static ConfigNode image(ConfigNode image, ConfigNode change) {
+  /** Applies an override to one image reference, if the override names that image. */
+  private static ConfigNode image(ConfigNode image, ConfigNode imageOverride) {
     String imageReference = image.written();
     int digestStart = imageReference.indexOf('@');
     String withoutDigest =
@@ -168,20 +180,22 @@ final class Transformers {
     // A colon before the last slash belongs to the registry's port.
     int colon = withoutDigest.indexOf(':', withoutDigest.lastIndexOf('/') + 1);
     String name = colon < 0 ? withoutDigest : withoutDigest.substring(0, colon);
-    if (!image.isScalar() || !change.text("name").filter(name::equals).isPresent()) {
+    if (!image.isScalar() || !imageOverride.text("name").filter(name::equals).isPresent()) {
       return image;
     }
     String tagOrDigest = imageReference.substring(name.length());
-    Optional<ConfigNode> tag = change.at("newTag").filter(ConfigNode::isScalar);
-    Optional<ConfigNode> digest = change.at("digest").filter(ConfigNode::isScalar);
+    Optional<ConfigNode> tag = imageOverride.at("newTag").filter(ConfigNode::isScalar);
+    Optional<ConfigNode> digest = imageOverride.at("digest").filter(ConfigNode::isScalar);
     if (digest.isPresent()) {
       tagOrDigest = "@" + digest.get().written();
     } else if (tag.isPresent()) {
       tagOrDigest = ":" + tag.get().written();
     }
-    Optional<ConfigNode> newName = change.at("newName").filter(ConfigNode::isScalar);
+    Optional<ConfigNode> newName = imageOverride.at("newName").filter(ConfigNode::isScalar);
     ConfigNode locationSource = newName.or(() -> digest).or(() -> tag).orElse(image);
     return ConfigNode.scalar(
-        locationSource.place(), newName.map(ConfigNode::written).orElse(name) + tagOrDigest, true);
+        locationSource.place(),
+        newName.map(ConfigNode::written).orElse(name) + tagOrDigest,
+        /* quoted= */ true);
   }
 }

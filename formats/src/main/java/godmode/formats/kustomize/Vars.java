@@ -32,6 +32,8 @@ final class Vars {
   void apply(List<MutableResource> resources) {
     Map<String, ConfigNode> values = new HashMap<>();
     for (ConfigNode variable : declarations) {
+      // A declaration without "objref" selects nothing; the filter below rejects it, so it is
+      // reported.
       PatchTarget selector = new PatchTarget(variable.at("objref").orElse(variable));
       FieldPath path = new FieldPath(variable.text("fieldref.fieldpath").orElse("metadata.name"));
       resources.stream()
@@ -70,6 +72,8 @@ final class Vars {
                     values.containsKey(use.group(1))
                         ? values.get(use.group(1)).written()
                         : use.group()));
-    return text.equals(node.written()) ? node : ConfigNode.scalar(node.place(), text, true);
+    return text.equals(node.written())
+        ? node
+        : ConfigNode.scalar(node.place(), text, /* quoted= */ true);
   }
 }

@@ -83,7 +83,8 @@ public record PropertiesFile(List<List<Property>> documents) {
     return new Property(
         unescaped(logicalLine.substring(0, keyEnd)),
         new SourceLocation(path, line, indent + 1),
-        ConfigNode.scalar(valuePlace, unescaped(logicalLine.substring(valueStart)), true));
+        ConfigNode.scalar(
+            valuePlace, unescaped(logicalLine.substring(valueStart)), /* quoted= */ true));
   }
 
   private static int indent(String line) {

@@ -67,7 +67,8 @@ public final class TomlFile {
     char c = text.charAt(cursor);
     SourceLocation place = place();
     if (c == '"' || c == '\'') {
-      properties.add(new Property(key, keyPlace, ConfigNode.scalar(place, string(c), true)));
+      properties.add(
+          new Property(key, keyPlace, ConfigNode.scalar(place, string(c), /* quoted= */ true)));
     } else if (c == '[') {
       cursor++;
       for (int i = 0; skipToContent() && text.charAt(cursor) != ']'; i++) {
@@ -103,7 +104,8 @@ public final class TomlFile {
         cursor++;
       }
       String bareValue = text.substring(start, cursor).strip();
-      properties.add(new Property(key, keyPlace, ConfigNode.scalar(place, bareValue, false)));
+      properties.add(
+          new Property(key, keyPlace, ConfigNode.scalar(place, bareValue, /* quoted= */ false)));
     }
   }
 
@@ -139,6 +141,7 @@ public final class TomlFile {
         }
         newLine();
         content.append('\n');
+        // Only strings in double quotes have escapes. The escaped character is kept as it is.
       } else if (c == '\\' && quote == '"' && cursor + 1 < text.length()) {
         content.append(text.charAt(cursor + 1));
         cursor += 2;

@@ -78,6 +78,7 @@ public final class AppTemplateChartExpander {
           controllers.get().entries().stream().filter(entry -> isEnabled(entry.value())).toList();
       for (ConfigNode.Entry entry : enabledControllers) {
         // The chart adds no suffix to the name of the only or the main controller.
+        // Nor does it repeat a name that equals that of the release.
         boolean hasPlainName =
             enabledControllers.size() == 1
                 || entry.key().equals("main")
@@ -112,12 +113,16 @@ public final class AppTemplateChartExpander {
 
   /** Since version 4, the only claim of a release is named like the release. */
   private ConfigNode claimName(ConfigNode.Entry claim) {
+    // The chart also does not repeat a key that equals the name of the release.
     boolean hasPlainName =
         (ownClaims().size() == 1 && !isBeforeVersion4) || claim.key().equals(fullName);
     String name =
         (hasPlainName ? fullName : fullName + "-" + claim.key())
             + claim.value().text("suffix").map(suffix -> "-" + suffix).orElse("");
-    return claim.value().at("forceRename").orElse(ConfigNode.scalar(claim.keyPlace(), name, true));
+    return claim
+        .value()
+        .at("forceRename")
+        .orElse(ConfigNode.scalar(claim.keyPlace(), name, /* quoted= */ true));
   }
 
   /** The chart renders some values as templates, mostly for the name of the release. */
@@ -154,7 +159,11 @@ public final class AppTemplateChartExpander {
         .at("storageClass")
         .filter(it -> !it.written().isEmpty())
         // By Helm convention, "-" stands for the empty class, which disables dynamic provisioning.
-        .map(it -> it.written().equals("-") ? ConfigNode.scalar(it.place(), "", true) : it)
+        .map(
+            it ->
+                it.written().equals("-")
+                    ? ConfigNode.scalar(it.place(), "", /* quoted= */ true)
+                    : it)
         .ifPresent(it -> spec.add(entry("storageClassName", it)));
     for (String copiedField : List.of("volumeName", "dataSource", "dataSourceRef")) {
       claimValues.entry(copiedField).ifPresent(spec::add);
@@ -181,6 +190,7 @@ public final class AppTemplateChartExpander {
             .filter(entry -> entry.value().at("image").isPresent())
             .map(entry -> container(entry, controllerId, claims(controllerValues)))
             .toList();
+    // Without any image, there is no workload to describe.
     if (containers.isEmpty()) {
       return;
     }
@@ -274,7 +284,8 @@ public final class AppTemplateChartExpander {
     SourceLocation place = image.at("repository").map(ConfigNode::place).orElse(image.place());
     List<ConfigNode.Entry> entries = new ArrayList<>();
     entries.add(entry("name", text(containerEntry.key())));
-    entries.add(new ConfigNode.Entry("image", place, ConfigNode.scalar(place, name, true)));
+    entries.add(
+        new ConfigNode.Entry("image", place, ConfigNode.scalar(place, name, /* quoted= */ true)));
     for (String copiedField : List.of("command", "args", "envFrom", "resources")) {
       containerValues.entry(copiedField).ifPresent(entries::add);
     }
@@ -293,7 +304,9 @@ public final class AppTemplateChartExpander {
     for (ConfigNode.Entry entry : env.entries()) {
       SourceLocation place = entry.keyPlace();
       ConfigNode value = entry.value();
+      // An unresolved value is one that could not be determined, and is treated like a text.
       boolean isPlainValue = value.isScalar() || value.isUnresolved();
+      // A mapping has "valueFrom" or "value", or else is itself the content of "valueFrom".
       ConfigNode source =
           value
               .at("valueFrom")
@@ -303,7 +316,8 @@ public final class AppTemplateChartExpander {
           ConfigNode.mapping(
               place,
               List.of(
-                  new ConfigNode.Entry("name", place, ConfigNode.scalar(place, entry.key(), true)),
+                  new ConfigNode.Entry(
+                      "name", place, ConfigNode.scalar(place, entry.key(), /* quoted= */ true)),
                   new ConfigNode.Entry(field, value.place(), source))));
     }
     return ConfigNode.sequence(env.place(), variables);
@@ -368,7 +382,8 @@ public final class AppTemplateChartExpander {
             .filter(entry -> entry.value().isMapping() && isEnabled(entry.value()))
             .toList();
     for (ConfigNode.Entry entry : enabledServices) {
-      // The only or the main Service is named without a suffix.
+      // The only or the main Service is named without a suffix. By convention, the main one is
+      // called "main" or "app".
       boolean hasPlainName =
           enabledServices.size() == 1 || entry.key().equals("main") || entry.key().equals("app");
       List<ConfigNode> ports = new ArrayList<>();
@@ -411,7 +426,7 @@ public final class AppTemplateChartExpander {
   }
 
   private ConfigNode text(String text) {
-    return ConfigNode.scalar(chartLocation, text, true);
+    return ConfigNode.scalar(chartLocation, text, /* quoted= */ true);
   }
 
   private ConfigNode.Entry entry(String key, ConfigNode value) {

@@ -18,11 +18,12 @@ final class AppTemplateProbes {
   private final boolean areEnabledByDefault;
 
   AppTemplateProbes(ChartName chart) {
+    // Without a version, the probes count as enabled.
     this.areEnabledByDefault =
         chart
             .version()
             .map(ChartVersion::of)
-            .filter(v -> v.compareTo(DISABLED_FROM_VERSION) >= 0)
+            .filter(version -> version.compareTo(DISABLED_FROM_VERSION) >= 0)
             .isEmpty();
   }
 

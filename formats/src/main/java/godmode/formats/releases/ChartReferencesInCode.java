@@ -21,19 +21,26 @@ final class ChartReferencesInCode {
   static List<ChartReference> in(
       ReleaseSyntax syntax, String file, String text, ReferenceResolver references) {
     List<ChartReference> chartReferences = new ArrayList<>();
+    // A syntax describes how one tool refers to a chart. It lists calls if the tool is used from a
+    // programming language, and none for Nix.
     for (ConfigNode root : roots(syntax, file, text)) {
       for (TreePath.Match match : syntax.matches(root)) {
         syntax.reference(match, root, references, file).ifPresent(chartReferences::add);
       }
       // In a program, the arguments of the call are themselves the description of the release.
       if (!syntax.calls().isEmpty()) {
-        TreePath.Match wholeCall = new TreePath.Match(root, List.of(), List.of());
+        TreePath.Match wholeCall =
+            new TreePath.Match(root, /* keys= */ List.of(), /* above= */ List.of());
         syntax.reference(wholeCall, root, references, file).ifPresent(chartReferences::add);
       }
     }
     return chartReferences;
   }
 
+  /**
+   * The trees to search: the arguments of each call that the syntax lists, or the Nix releases if
+   * it lists none.
+   */
   private static List<ConfigNode> roots(ReleaseSyntax syntax, String file, String text) {
     List<ConfigNode> roots = new ArrayList<>();
     if (!syntax.calls().isEmpty()) {
@@ -50,7 +57,7 @@ final class ChartReferencesInCode {
     while (block.find()) {
       ConfigNode body = CodeLiterals.at(file, text, block.end() - 1);
       List<ConfigNode.Entry> entriesWithName = new ArrayList<>(body.entries());
-      ConfigNode name = ConfigNode.scalar(body.place(), block.group(1), true);
+      ConfigNode name = ConfigNode.scalar(body.place(), block.group(1), /* quoted= */ true);
       entriesWithName.add(new ConfigNode.Entry("name", body.place(), name));
       ConfigNode releaseList =
           ConfigNode.sequence(start, List.of(ConfigNode.mapping(body.place(), entriesWithName)));
