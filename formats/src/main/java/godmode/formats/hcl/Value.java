@@ -76,12 +76,17 @@ public final class Value {
       @Nullable Type type) {}
 
   private final Content content;
+
+  /** The range of the source text that the value comes from. */
   private final Span span;
+
+  /** Whether the text at the span is this scalar itself, so that an edit there changes it. */
   private final boolean isLiteral;
 
   /** The addresses of the resources that the value is made from. */
   private final Set<String> references;
 
+  /** Whether the value is a resource or one of its attributes, and so has exactly one reference. */
   private final boolean isOfResource;
 
   /** The hash codes of the concealed secrets that the value is made from. */
@@ -112,9 +117,9 @@ public final class Value {
         : new Value(
             new Content(kind, text, reason, List.of(), Map.of(), weight, 1, leafType(kind)),
             span,
-            false,
+            /* isLiteral= */ false,
             Set.of(),
-            false,
+            /* isOfResource= */ false,
             Set.of());
   }
 
@@ -145,16 +150,18 @@ public final class Value {
 
     Type type = kind == Kind.UNKNOWN ? Type.STRING : null;
     Content content = new Content(kind, GAP, reason, items, entries, weight, depth + 1, type);
-    return new Value(content, span, false, Set.of(), false, Set.of()).derivedFrom(children);
+    return new Value(
+            content, span, /* isLiteral= */ false, Set.of(), /* isOfResource= */ false, Set.of())
+        .derivedFrom(children);
   }
 
   /** Null. */
   public static Value nothing(Span span) {
-    return leaf(Kind.NULL, span, "", "");
+    return leaf(Kind.NULL, span, /* text= */ "", /* reason= */ "");
   }
 
   public static Value of(Span span, boolean flag) {
-    return leaf(Kind.BOOL, span, String.valueOf(flag), "");
+    return leaf(Kind.BOOL, span, String.valueOf(flag), /* reason= */ "");
   }
 
   public static Value of(Span span, double number) {
@@ -225,17 +232,18 @@ public final class Value {
 
   /** Another scalar with the place and the references of this one. */
   Value withContentOf(Value scalar) {
-    return new Value(scalar.content, span, isLiteral, references, false, secretHashes);
+    return new Value(
+        scalar.content, span, isLiteral, references, /* isOfResource= */ false, secretHashes);
   }
 
   /** The same value, marked as written out at its span. */
   public Value asLiteral() {
-    return new Value(content, span, true, references, isOfResource, secretHashes);
+    return new Value(content, span, /* isLiteral= */ true, references, isOfResource, secretHashes);
   }
 
   /** The same value, marked as generated: an edit at its span would not change its source. */
   public Value asComputed() {
-    return new Value(content, span, false, references, isOfResource, secretHashes);
+    return new Value(content, span, /* isLiteral= */ false, references, isOfResource, secretHashes);
   }
 
   /** The same value, in which each part that comes from certain places is located elsewhere. */
@@ -264,7 +272,7 @@ public final class Value {
 
   /** The same value as a resource or one of its attributes: it refers to that resource alone. */
   public Value ofResource(String address) {
-    return new Value(content, span, isLiteral, Set.of(address), true, Set.of());
+    return new Value(content, span, isLiteral, Set.of(address), /* isOfResource= */ true, Set.of());
   }
 
   /** The same value, with the references and secret hashes of the sources added to its own. */
@@ -290,7 +298,8 @@ public final class Value {
     }
     if (mergedReferences.size() != references.size()) {
       // With further references, the value does not stand for a single resource.
-      return new Value(content, span, isLiteral, mergedReferences, false, mergedHashes);
+      return new Value(
+          content, span, isLiteral, mergedReferences, /* isOfResource= */ false, mergedHashes);
     }
     return mergedHashes.size() == secretHashes.size()
         ? this
@@ -300,7 +309,13 @@ public final class Value {
   /** An unknown value in place of this secret one. It keeps only enough to notice a change. */
   public Value concealed(Span location, String reason) {
     Set<Integer> hash = isKnown() ? Set.of(toString().hashCode()) : Set.of();
-    return new Value(unknown(location, reason).content, location, false, Set.of(), false, hash)
+    return new Value(
+            unknown(location, reason).content,
+            location,
+            /* isLiteral= */ false,
+            Set.of(),
+            /* isOfResource= */ false,
+            hash)
         .derivedFrom(List.of(this));
   }
 
@@ -449,6 +464,7 @@ public final class Value {
       return member == null ? error(accessSpan, "a key or attribute is missing") : member;
     }
     String address = references.iterator().next();
+    // A resource's argument that is null counts as not set.
     if (member == null || member.isNull()) {
       member = unknown(accessSpan, "it is known only after " + address + " is created");
     }

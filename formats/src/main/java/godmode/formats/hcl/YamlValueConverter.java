@@ -22,6 +22,7 @@ public final class YamlValueConverter {
       return Value.map(span, entries);
     } else if (node.isSequence()) {
       return Value.list(span, node.items().stream().map(YamlValueConverter::value).toList());
+      // An unresolved node has no value in the repository, such as a template placeholder.
     } else if (node.isUnresolved()) {
       return Value.unknown(span, node.reason());
     }
@@ -47,9 +48,11 @@ public final class YamlValueConverter {
     String scalarText = node.written();
     // These characters may be escaped in the file, so the length there may differ.
     if (scalarText.chars().anyMatch(c -> c < ' ' || c == '"' || c == '\'' || c == '\\')
+        // A block scalar starts in the line after its indicator.
         || textStart.line() != node.place().line()) {
       return Span.at(textStart);
     }
+    // The text starts after the opening quote, so only the closing one is added.
     int endColumn = textStart.column() + scalarText.length() + (node.quoted() ? 1 : 0);
     return new Span(
         node.place(), new SourceLocation(textStart.file(), textStart.line(), endColumn));
@@ -74,13 +77,15 @@ public final class YamlValueConverter {
       return value
           .decoded()
           .map(YamlValueConverter::node)
-          .orElseGet(() -> ConfigNode.unresolved(location, "", value.reason()));
+          .orElseGet(() -> ConfigNode.unresolved(location, /* written= */ "", value.reason()));
     }
-    return ConfigNode.scalar(location, value.partialText(), value.kind() == Value.Kind.STRING);
+    return ConfigNode.scalar(
+        location, value.partialText(), /* quoted= */ value.kind() == Value.Kind.STRING);
   }
 
   /** The structure in a JSON or YAML string; empty if the string is unknown or malformed. */
   public static Optional<Value> decode(Value text) {
+    // The result of jsonencode or yamlencode has no known text, but remembers its structure.
     if (text.text().isEmpty()) {
       return text.decoded();
     }

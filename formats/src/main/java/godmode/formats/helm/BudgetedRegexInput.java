@@ -14,7 +14,7 @@ final class BudgetedRegexInput implements CharSequence {
   @Override
   public char charAt(int index) {
     if (++reads > READS_MAX) {
-      throw new InvalidTemplateException("a regular expression takes too long", 1);
+      throw new InvalidTemplateException("a regular expression takes too long", /* line= */ 1);
     }
     return text.charAt(index);
   }

@@ -45,9 +45,15 @@ final class ChartFinder {
               + "|jetstack|groundhog2k|cloudpirates|dandydev|bjw-s|truecharts|k8s-at-home|apache"
               + "|codecentric|confluentinc|mongodb|ot-container-kit|zalando)[\\w-]*)([./].*)?");
 
+  /** The repository's files together with those of the downloaded charts. */
   private final DownloadedCharts snapshot;
+
   private final FileIndex files;
+
+  /** The content of each chart's {@code .Files}, by the chart's folder. */
   private final Map<String, Map<String, SourceFile>> ownFilesByFolder = new HashMap<>();
+
+  /** The repository's charts outside folders for tests or documentation, by folder. */
   private final SortedMap<String, Chart> deployedByFolder = new TreeMap<>();
 
   /** The downloaded charts and their subcharts that have been asked for, by folder. */
@@ -85,12 +91,15 @@ final class ChartFinder {
             .filter(file -> !isTestHook(file, templatesPrefix))
             .map(SourceFile::path)
             .toList();
+    // Files that are never marked as read are listed as not checked.
     templateFiles.forEach(SourceFile::markRead);
     for (String wrongValuesName :
         List.of("values.yml", "values.YAML", "values.YML", "Values.yaml")) {
       snapshot
           .file(RepositoryPath.join(folder, wrongValuesName))
           .filter(
+              // A lookup can follow a link to a file with another name. A file given with --values
+              // is read anyway.
               file ->
                   file.name().equals(wrongValuesName)
                       && !snapshot.valuesFiles().contains(file.path()))
@@ -133,6 +142,8 @@ final class ChartFinder {
   private static Optional<ConfigNode> read(SourceFile file) {
     YamlFile yaml = YamlReader.probe(file);
     file.markRead();
+    // A templated file without a YAML extension, such as values.yaml.gotmpl, is rendered by
+    // Helmfile.
     boolean isHelmfileTemplate = yaml.templated() && !FileTypes.isYaml(file.path());
     for (ReadProblem problem : isHelmfileTemplate ? yaml.problems() : yaml.problemsAndNotices()) {
       file.reportProblem(
@@ -149,12 +160,13 @@ final class ChartFinder {
       file.reportProblem(
           root.get().place(), "is not a YAML mapping, so Helm rejects it; correct it");
     } else if (file.text().isPresent() && (root.isPresent() || yaml.problems().isEmpty())) {
+      // The file is readable, and either holds a mapping or is blank without errors.
       return root;
     }
     return Optional.of(
         ConfigNode.unresolved(
             SourceLocation.startOf(file.path()),
-            "",
+            /* written= */ "",
             new UnresolvedReason(
                 UnresolvedReason.Cause.UNREADABLE_FILE, file.path() + " could not be read")));
   }
@@ -205,6 +217,7 @@ final class ChartFinder {
    * dependency.
    */
   Optional<Chart> own(ChartName name) {
+    // A name without a repository cannot be told from that of a public chart.
     if (name.repository().filter(PUBLIC_REPOSITORY.asMatchPredicate().negate()).isEmpty()) {
       return Optional.empty();
     }
@@ -212,6 +225,7 @@ final class ChartFinder {
     List<Chart> candidates =
         deployedByFolder.values().stream()
             .filter(chart -> chart.name().equals(name.name()) && !chart.isLibrary())
+            // A subchart is not published on its own.
             .filter(chart -> !isInChart(chart.folder()))
             .filter(chart -> version.isEmpty() || SemanticVersions.fits(version, chart.version()))
             .filter(
@@ -223,6 +237,7 @@ final class ChartFinder {
   }
 
   private Collection<SourceFile> below(String folder) {
+    // The files of a downloaded chart have a mounted path, and are not in the repository's index.
     return MountedPath.of(folder).isPresent() ? snapshot.below(folder) : files.below(folder);
   }
 
@@ -242,7 +257,10 @@ final class ChartFinder {
     return folder.flatMap(mountedFolder -> Optional.ofNullable(downloaded.get(mountedFolder)));
   }
 
-  /** Whether the lock file names a dependency, so that the catalog must not stand in for it. */
+  /**
+   * Whether godmode's lock file of downloads names a dependency. The built-in description of that
+   * chart must then not be used in its place.
+   */
   boolean isLocked(Chart chart, ConfigNode dependency) {
     return isRemote(dependency) && snapshot.isLocked(name(chart, dependency), place(dependency));
   }
@@ -344,6 +362,7 @@ final class ChartFinder {
     return deployedByFolder.values().stream()
         .filter(candidate -> candidate.name().equals(name))
         .filter(candidate -> !candidate.folder().equals(chart.folder()))
+        // A subchart of another chart belongs to that chart.
         .filter(candidate -> !candidate.folder().contains("/charts/"))
         .filter(candidate -> SemanticVersions.fits(version, candidate.version()))
         .findFirst();

@@ -99,7 +99,7 @@ public record ChartName(
     return url + "/" + chart.substring(url.startsWith("oci://") ? 0 : chart.lastIndexOf('/') + 1);
   }
 
-  /** How a lock file names it. */
+  /** Returns the entry that stands for this chart in the lock file of downloads. */
   Downloads.Item item() {
     return new Downloads.Item(Downloads.Kind.CHART, source, version.orElse("").strip());
   }

@@ -26,10 +26,16 @@ final class ChartRendering {
   private static final Set<String> NOT_RENDERED_EXTENSIONS =
       Set.of("txt", "md", "bak", "orig", "swp", "tmp");
 
+  /** Finds the subcharts and the files of charts. */
   private final ChartFinder charts;
+
   private final TemplateFiles templates;
   private final RenderCache cache;
+
+  /** The top-level chart of the release. */
   private final Chart chart;
+
+  /** The deployment environment, such as production, that the values describe. */
   private final Environment environment;
 
   /** The trees of the values, the strongest first. */
@@ -42,7 +48,10 @@ final class ChartRendering {
 
   private final List<ConfigNode> documents = new ArrayList<>();
   private final List<ReadProblem> templateProblems = new ArrayList<>();
+
+  /** The text of each file that templates have read through {@code .Files}, by path. */
   private final Map<String, String> filesRead = new HashMap<>();
+
   private long renderedCharacters;
 
   /** The dependencies that are not in the repository. */
@@ -130,7 +139,8 @@ final class ChartRendering {
   }
 
   private RenderCache.Output renderTemplates(AtomicLong steps) {
-    // Charts fail without their passwords, which are the usual values outside a repository.
+    // Charts call "fail" when a password is missing. If some values are outside the repository, the
+    // password is probably among them, so "fail" renders nothing.
     Renderer renderer =
         new Renderer(
             namedTemplates,
@@ -195,7 +205,7 @@ final class ChartRendering {
 
   private void addDependency(Part part, ConfigNode dependency, int depth) {
     String name = dependency.text("name").orElse("");
-    String key = dependency.text("alias").orElse(name);
+    String valuesKey = dependency.text("alias").orElse(name);
     Optional<Chart> subchart = charts.dependency(part.chart(), dependency);
     Map<String, Object> subchartDefaults =
         subchart
@@ -203,30 +213,31 @@ final class ChartRendering {
             .orElseGet(TreeMap::new);
     Map<String, Object> effectiveValues = new TreeMap<>(part.values());
     effectiveValues.put(
-        key,
+        valuesKey,
         TemplateValueOperations.over(
             TemplateValueOperations.asMap(
-                effectiveValues.getOrDefault(key, TemplateValueOperations.NOTHING)),
+                effectiveValues.getOrDefault(valuesKey, TemplateValueOperations.NOTHING)),
             subchartDefaults));
     if (name.isEmpty() || !DependencyConditions.enabled(dependency, effectiveValues)) {
       return;
     }
     if (subchart.isPresent()) {
-      addSubchart(part, subchart.get(), key, depth);
+      addSubchart(part, subchart.get(), valuesKey, depth);
       // Only the missing dependencies of the top chart are reported. The catalog must not stand in
       // for a locked one.
     } else if (part.chart().folder().equals(chart.folder())
         && !charts.isLocked(chart, dependency)) {
       List<ConfigNode> dependencyValues =
           valuesFiles.stream()
-              .flatMap(file -> file.isUnresolved() ? Stream.of(file) : file.at(key).stream())
+              // A values file that could not be read may set anything, so it is passed on whole.
+              .flatMap(file -> file.isUnresolved() ? Stream.of(file) : file.at(valuesKey).stream())
               .toList();
       externalCharts.add(
           new ExternalChart(
               chart.folder(),
               environment,
               charts.name(chart, dependency),
-              key,
+              valuesKey,
               release.name(),
               dependencyValues,
               ChartFinder.place(dependency)));
@@ -255,19 +266,23 @@ final class ChartRendering {
   }
 
   private Map<String, Object> templateContext(
-      Chart part, String name, Map<String, Object> values, Map<String, Object> subchartContexts) {
+      Chart contextChart,
+      String name,
+      Map<String, Object> values,
+      Map<String, Object> subchartContexts) {
     Map<String, Object> root = new TreeMap<>();
+    // If any values file could not be read, it may override anything, so all of .Values is unknown.
     root.put(
         "Values",
-        Stream.concat(valuesFiles.stream(), Stream.of(part.values()))
+        Stream.concat(valuesFiles.stream(), Stream.of(contextChart.values()))
             .filter(ConfigNode::isUnresolved)
             .<Object>map(file -> new TemplateValueOperations.Unknown(file.unresolvedReason()))
             .findFirst()
             .orElse(values));
-    Map<String, Object> metadata = part.described();
+    Map<String, Object> metadata = contextChart.described();
     metadata.put("Name", name);
     root.put("Chart", metadata);
-    root.put("Files", new ChartFiles(charts.ownFiles(part), this::readFile));
+    root.put("Files", new ChartFiles(charts.ownFiles(contextChart), this::readFile));
     root.put("Capabilities", Capabilities.described());
     root.put(
         "Release",
@@ -300,7 +315,8 @@ final class ChartRendering {
     if (release.namespace().isEmpty() || document.get("metadata.namespace").isPresent()) {
       return document;
     }
-    ConfigNode namespace = ConfigNode.scalar(document.place(), release.namespace(), true);
+    ConfigNode namespace =
+        ConfigNode.scalar(document.place(), release.namespace(), /* quoted= */ true);
     return ConfigTreeCopier.change(
         document, "metadata", metadata -> ConfigTreeCopier.with(metadata, "namespace", namespace));
   }
@@ -326,7 +342,9 @@ final class ChartRendering {
     } catch (StackOverflowError e) {
       templateProblems.add(
           TemplateFiles.skipped(
-              path, new InvalidTemplateException("its calls or values are nested too deeply", 1)));
+              path,
+              new InvalidTemplateException(
+                  "its calls or values are nested too deeply", /* line= */ 1)));
     }
   }
 }

@@ -42,6 +42,7 @@ final class ClusterEnablingValues {
   private static final List<String> MODES =
       List.of("replicaset", "replication", "distributed", "cluster");
 
+  /** The text of all templates of the chart. */
   private final String templates;
 
   /** The templates of the members and of their discovery Services. */
@@ -64,10 +65,11 @@ final class ClusterEnablingValues {
       if (dependency.text("repository").orElse("file://").startsWith("file://")) {
         charts
             .dependency(chart, dependency)
-            .flatMap(part -> mapping(part.at(), changedValuesOf(part, snapshot)))
+            .flatMap(subchart -> mapping(subchart.at(), changedValuesOf(subchart, snapshot)))
             .ifPresent(values -> entries.add(new ConfigNode.Entry(key, values.place(), values)));
       }
     }
+    // The entries for subcharts take precedence over the chart's own with the same key.
     changedValuesOf(chart, snapshot).stream()
         .filter(ownEntry -> entries.stream().noneMatch(entry -> entry.key().equals(ownEntry.key())))
         .toList()
@@ -81,8 +83,9 @@ final class ClusterEnablingValues {
             chart.templates().stream()
                 .flatMap(path -> snapshot.file(path).flatMap(SourceFile::text).stream())
                 .toList());
+    // Without a headless Service, the members could not find each other.
     return HEADLESS.matcher(finder.templates).find()
-        ? finder.changedBelow("", chart.values(), 1)
+        ? finder.changedBelow(/* prefix= */ "", chart.values(), /* depth= */ 1)
         : List.of();
   }
 
@@ -98,19 +101,22 @@ final class ClusterEnablingValues {
               : value
                   .text()
                   .flatMap(text -> clusterValue(path, text))
-                  .map(text -> ConfigNode.scalar(value.place(), text, false));
+                  .map(text -> ConfigNode.scalar(value.place(), text, /* quoted= */ false));
       newValue.ifPresent(
           node -> changedEntries.add(new ConfigNode.Entry(entry.key(), entry.keyPlace(), node)));
     }
     return changedEntries;
   }
 
+  /** The value that enables the cluster in place of a default, if there is one. */
   private Optional<String> clusterValue(String path, String value) {
     Stream<String> candidates =
         switch (value) {
           case "false" ->
               Stream.of("true").filter(unused -> CLUSTER_SWITCH.matcher(path).matches());
           case "1" ->
+              // A count is raised only if it sizes the members, and the templates provide for
+              // several.
               Stream.of("3")
                   .filter(unused -> REPLICA_COUNT.matcher(path).matches())
                   .filter(unused -> memberTemplates.contains(".Values." + path))

@@ -31,6 +31,7 @@ final class CollectionFunctions {
   /** Changes the map itself, as templates rely on. */
   @SuppressWarnings("unchecked") // all maps here are made by this package, with texts as keys
   static Object set(List<Object> arguments) {
+    // A value may be wrapped with its place in a values file; Traced.plain removes the wrapper.
     if (Traced.plain(arguments.get(0)) instanceof Map<?, ?> map) {
       ((Map<String, Object>) map).put(text(arguments, 1), arguments.get(2));
     }
@@ -52,8 +53,8 @@ final class CollectionFunctions {
       case "unset" -> Optional.of(unset(arguments));
       case "pluck" -> Optional.of(pluck(arguments));
       case "dig" -> Optional.of(dig(arguments));
-      case "merge" -> Optional.of(merged(arguments, false, budget));
-      case "mergeOverwrite" -> Optional.of(merged(arguments, true, budget));
+      case "merge" -> Optional.of(merged(arguments, /* laterWins= */ false, budget));
+      case "mergeOverwrite" -> Optional.of(merged(arguments, /* laterWins= */ true, budget));
       case "deepCopy" -> Optional.of(copy(arguments.get(0)));
       case "index" -> Optional.of(index(arguments));
       case "len" -> Optional.of(size(arguments.get(0)));
@@ -128,7 +129,7 @@ final class CollectionFunctions {
    */
   @SuppressWarnings("unchecked") // all maps here are made by this package, with texts as keys
   private static void merge(Object into, Object from, boolean laterWins, RenderBudget budget) {
-    budget.spend(1, 1);
+    budget.spend(/* stepCount= */ 1, /* line= */ 1);
     budget.created(from);
     if (!(into instanceof Map<?, ?>)) {
       return;
@@ -192,8 +193,8 @@ final class CollectionFunctions {
       }
       case "rest", "initial", "reverse", "uniq", "compact", "sortAlpha" ->
           Optional.of(transformed(name, TemplateValueOperations.asList(arguments.get(0))));
-      case "append", "push" -> Optional.of(withItem(arguments, true));
-      case "prepend" -> Optional.of(withItem(arguments, false));
+      case "append", "push" -> Optional.of(withItem(arguments, /* atEnd= */ true));
+      case "prepend" -> Optional.of(withItem(arguments, /* atEnd= */ false));
       case "concat" -> {
         List<Object> concatenated = new ArrayList<>();
         arguments.forEach(list -> concatenated.addAll(TemplateValueOperations.asList(list)));

@@ -37,6 +37,7 @@ final class DependencyConditions {
       current =
           TemplateValueOperations.asMap(current).getOrDefault(key, TemplateValueOperations.NOTHING);
     }
+    // Traced.plain removes the wrapper that holds a value's place in its file.
     return Traced.plain(current) instanceof Boolean flag ? Optional.of(flag) : Optional.empty();
   }
 }

@@ -19,6 +19,9 @@ final class DownloadedBranches {
    */
   private static final Pattern OBJECT_START = Pattern.compile("(?m)^kind:");
 
+  /**
+   * The ranges of the output that a value in the user's files has selected, the innermost first.
+   */
   private final List<Part> branches;
 
   DownloadedBranches(String file, String text, SourceMappedOutput output) {

@@ -30,6 +30,8 @@ final class DownloadedCharts implements RepositorySnapshot {
   private final Downloads downloads;
   private final ProblemSink problems;
   private final SortedMap<String, SourceFile> mountedFiles = new TreeMap<>();
+
+  /** The folders of the charts whose files have been mounted. */
   private final Set<String> mountedFolders = new HashSet<>();
 
   DownloadedCharts(RepositorySnapshot repository, ProblemSink problems) {
@@ -38,18 +40,26 @@ final class DownloadedCharts implements RepositorySnapshot {
     this.problems = problems;
   }
 
-  /** Whether the lock file names a chart, so that the catalog must not stand in for it. */
+  /**
+   * Whether the lock file of downloads names a chart. The built-in description of that chart must
+   * then not be used in its place.
+   */
   boolean isLocked(ChartName chart, SourceLocation at) {
     return downloads.find(chart.item(), at).isLocked();
   }
 
-  /** The folder of a chart; empty if the lock file or the cache lacks it. */
+  /**
+   * The folder of a chart; empty if the lock file or the cache lacks it.
+   *
+   * @param at where the repository refers to the chart
+   */
   Optional<String> mount(ChartName chart, SourceLocation at) {
     Downloads.Lookup lookup = downloads.find(chart.item(), at);
     lookup
         .problem()
         .ifPresent(
             why -> problems.accept(new ReadProblem(MountedPath.inRepository(at).cited(), why)));
+    // The lookup has no files if the chart is not locked or not in the cache.
     if (!lookup.isReadable()) {
       return Optional.empty();
     }

@@ -29,6 +29,7 @@ final class ExpressionParser {
 
   Token next() {
     Token token = tokens.get(position);
+    // The last token is always END, and the position stays on it.
     if (token.kind() != Kind.END) {
       position++;
     }
@@ -76,6 +77,7 @@ final class ExpressionParser {
     return new Expression.Call("no function", arguments);
   }
 
+  /** Whether a word is a constant. Any other word at the start of a command names a function. */
   private static boolean isLiteral(String word) {
     return word.equals("true") || word.equals("false") || word.equals("nil");
   }

@@ -7,7 +7,6 @@ import godmode.handlers.trace.Step.Doubt;
 import godmode.handlers.trace.Step.Opaque;
 import godmode.handlers.trace.Step.Use;
 import godmode.handlers.trace.Trace.Run;
-import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.Language;
 import godmode.handlers.tree.Parts;
 import java.util.ArrayList;
@@ -129,7 +128,7 @@ final class RegisteredFunctions {
         || method.function.parameters().size() > 1
         || method.function.parameters().stream()
             .flatMap(it -> it.type().stream())
-            .anyMatch(it -> Parts.lastName(it).endsWith("Server") || it instanceof Expression.Call);
+            .anyMatch(it -> Parts.lastName(it).endsWith("Server"));
   }
 
   /** A handler that a library provides, such as a file server, runs no code of the application. */
