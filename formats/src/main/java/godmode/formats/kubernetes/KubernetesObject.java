@@ -30,7 +30,7 @@ public record KubernetesObject(
   }
 
   static KubernetesObject of(ConfigNode root) {
-    return of(root, "");
+    return of(root, /* deployedName= */ "");
   }
 
   /** Creates an object that an overlay deploys under another name; an empty name keeps its own. */
@@ -94,7 +94,8 @@ public record KubernetesObject(
   /** Whether it is a workload, or a custom resource for which an operator may start one. */
   public boolean mayRun() {
     // The group of a custom resource has a dot. The resources of the platform and of GitOps tools
-    // start no workload of their own.
+    // start no workload of their own. The last test excludes supporting kinds, which neither run a
+    // component nor configure its replication or storage.
     return PodSpecs.isWorkload(kind)
         || (group().contains(".")
             && !group().endsWith(".k8s.io")

@@ -52,7 +52,7 @@ public record KubernetesObjects(
 
   /** Objects with which nothing else is released. */
   public KubernetesObjects(String unit, Environment environment, List<KubernetesObject> objects) {
-    this(unit, environment, objects, List.of(), false);
+    this(unit, environment, objects, List.of(), /* offered= */ false);
   }
 
   /** The same objects at their destination, each in the namespace that it gets there. */

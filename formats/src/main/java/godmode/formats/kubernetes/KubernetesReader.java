@@ -58,11 +58,14 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     List<RenderedChart> deployedCharts =
         deployedCharts(plainDeployment, charts, releases, snapshot);
     PublishedCharts publishedCharts =
+        // Charts that are only offered to others with their default values are marked as such.
         PublishedCharts.of(snapshot, charts.rendered(), deployedCharts);
     IdentityHashMap<KubernetesObjects, ChartReleases.Origin> origins = new IdentityHashMap<>();
     for (RenderedChart chart : deployedCharts) {
       Optional<KubernetesObjects> unit = unitOf(chart, publishedCharts.has(chart));
       Optional<ChartReleases.Origin> origin = releases.origin(chart);
+      // Findings that an earlier release of godmode reported under another environment must stay
+      // recognizable.
       for (Environment former : origin.map(it -> it.formerEnvironments()).orElse(Set.of())) {
         unit = unit.map(it -> it.formerly(former));
       }
@@ -70,29 +73,37 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
       unit.ifPresent(it -> origin.ifPresent(presentOrigin -> origins.put(it, presentOrigin)));
     }
     // A chart that is only published is also reviewed in its cluster mode, which its users may
-    // choose.
+    // choose. That is a chart that the repository never releases, or one that names its maintainers
+    // and has no other values than those for development or production.
     for (RenderedChart chart : charts.rendered()) {
       if (publishedCharts.has(chart)
           || (charts.isPublished(chart.folder()) && publishedCharts.isOnlyOwn(chart))) {
         charts
             .inClusterMode(chart.folder())
+            // A chart in a folder for development is not offered for real clusters.
             .filter(
                 clusterModeChart ->
                     !EnvironmentFromPath.environment(chart.folder() + "/").isForDevelopment())
-            .flatMap(clusterModeChart -> unitOf(clusterModeChart, true))
+            .flatMap(clusterModeChart -> unitOf(clusterModeChart, /* isOffered= */ true))
             .ifPresent(units::add);
       }
     }
+    // Problems that only a chart's default values cause do not matter if it is released with other
+    // values.
     problems.acceptAll(charts.problems(releases::instantiates));
     problems.acceptAll(
         UnusedInputFiles.VALUES.beside(
             releases.usedFiles(),
             snapshot,
+            // A values file also has a use if it lies in a chart, is read by a kustomization, or is
+            // taken for the values of a manual release.
             path ->
                 charts.isOfChart(path) || kustomizations.uses(path) || releases.isAssumed(path)));
     return NamespaceSplitter.apart(
         new Destinations(units, origins, kustomizations, releases)
             .units(problems).stream()
+                // A unit is kept if it has objects, or releases a chart from outside the
+                // repository.
                 .filter(objects -> !objects.objects().isEmpty() || !objects.absent().isEmpty())
                 .sorted(
                     Comparator.comparing(KubernetesObjects::unit)
@@ -113,11 +124,15 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     OpenShiftTemplates templates = new OpenShiftTemplates(snapshot, problems);
     List<Processed> processedTemplates = new ArrayList<>();
     for (SourceFile file : snapshot.files()) {
+      // Files that charts and kustomizations consume are read through them, and an unused Kustomize
+      // component is never deployed.
       if (isManifest(file)
           && !charts.isInChart(file.path())
           && !kustomizations.uses(file.path())
           && !kustomizations.isUnusedComponent(file)) {
         ManifestFile manifest = ManifestFile.read(file);
+        // A kustomization "omits" a file if it lists other manifests of its folder but not this
+        // one.
         if (OpenShiftTemplates.isIn(file) && !kustomizations.omits(file)) {
           manifest = processTemplate(file, manifest, templates, processedTemplates);
         }
@@ -126,6 +141,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
         boolean appliesItsFolder =
             manifest.objects().stream()
                 .anyMatch(it -> GitOpsApplication.applies(it, file.folder(), kustomizations));
+        // An omitted file is read all the same if the user named it on the command line.
         manifests.put(
             file.path(),
             kustomizations.omits(file) && !file.isExplicit() && !appliesItsFolder
@@ -143,7 +159,8 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
             Stream.concat(manifestUnits.stream(), overlayUnits.stream()).toList(),
             kustomizations,
             problems);
-    // Flux substitutes the variables in the names of the files that it builds.
+    // Where Flux builds a file or an overlay, its result replaces the plain one. Flux substitutes
+    // the variables in names, so those are no problem there.
     manifests.forEach(
         (path, manifest) ->
             manifest.problems().stream()
@@ -204,6 +221,8 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     Map<Environment, List<KubernetesObject>> objectsByEnvironment = templates.objects(file);
     objectsByEnvironment.forEach(
         (environment, environmentObjects) -> {
+          // The default environment means that the command names none; its objects are the return
+          // value.
           if (!environment.equals(Environment.DEFAULT)) {
             forNamedEnvironments.add(new Processed(file.path(), environment, environmentObjects));
           }
@@ -218,6 +237,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
 
   private static ManifestFile withoutUnlistedObjects(SourceFile file, ManifestFile manifest) {
     List<ReadProblem> problems = new ArrayList<>(manifest.problems());
+    // Only a kind that can affect the review, such as a workload, is worth a report.
     if (manifest.objects().stream()
         .anyMatch(object -> RelevantKubernetesKinds.isRelevant(object.kind()))) {
       problems.add(
@@ -249,7 +269,9 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
     while (!chartsToExpand.isEmpty()) {
       chartsToExpand =
           releases.of(
-              chartsToExpand.stream().flatMap(chart -> unitOf(chart, false).stream()).toList());
+              chartsToExpand.stream()
+                  .flatMap(chart -> unitOf(chart, /* isOffered= */ false).stream())
+                  .toList());
       releasedCharts.addAll(chartsToExpand);
     }
     // A values file that nothing uses may still show a release of a chart.
@@ -261,6 +283,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
                     DeployablePathFilter.isDeployed(file.path())
                         && !releases.uses(file.path())
                         && !charts.isOfChart(file.path())),
+            // No overlay contains such a file.
             file -> List.of()));
     return Stream.concat(
             releasedCharts.stream(),
@@ -275,6 +298,7 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
    */
   private static boolean isReleased(
       RenderedChart chart, List<RenderedChart> releasedCharts, ChartReleases releases) {
+    // The rendering for the default environment is the one without an extra values file.
     return chart.environment().equals(Environment.DEFAULT)
         ? releases.instantiates(chart.folder())
         : releasedCharts.stream()
@@ -307,6 +331,12 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
         && DeployablePathFilter.isDeployed(file);
   }
 
+  /**
+   * Groups manifests into units, one for each folder and environment. Sibling folders or files that
+   * are variants of one system each get an environment of their own.
+   *
+   * @param manifests the manifests by their paths
+   */
   private static List<KubernetesObjects> units(
       Map<String, ManifestFile> manifests, List<Processed> processed) {
     Map<String, List<KubernetesObject>> objectsByFile = new TreeMap<>();
@@ -352,6 +382,10 @@ public final class KubernetesReader implements FormatReader<KubernetesObjects> {
         .toList();
   }
 
+  /**
+   * The environment that a path names, else that of its folder as a variant of a sibling, else that
+   * of the file as a variant. {@code DEFAULT} means that a source names none.
+   */
   private static Environment environment(
       String path, AlternativeManifestFolders folders, AlternativeManifestFiles files) {
     Environment byPath = EnvironmentFromPath.environment(path);

@@ -54,7 +54,9 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
     // A broken file that does not even start like a manifest may be anything.
     boolean isManifest = !objects.isEmpty() || MANIFEST.matcher(text).find();
     boolean hasSyntaxErrors = !yaml.problems().isEmpty();
-    // "{%" starts a Jinja statement, and "{{" an expression of Jinja or of a Go template.
+    // "{%" starts a Jinja statement, and "{{" an expression of Jinja or of a Go template. Double
+    // braces alone prove nothing, since valid manifests hold them in strings: they must break the
+    // syntax, or stand for a value or a name.
     boolean isTemplate =
         (yaml.templated()
                 && (hasSyntaxErrors
@@ -63,6 +65,8 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
             || objects.stream().anyMatch(object -> object.name().contains("{{"));
     if (isTemplate) {
       file.markRead();
+      // A skipped template is reported unless its kinds are visible and none of them, such as a
+      // workload, can affect the review.
       boolean mayHoldRelevantKind =
           !isManifest
               || KIND.matcher(text)
@@ -94,6 +98,7 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
     List<ReadProblem> problems = new ArrayList<>();
     objects.stream()
         .filter(
+            // Only kinds that can affect the review, such as workloads, are worth a report.
             object ->
                 object.name().contains("${") && RelevantKubernetesKinds.isRelevant(object.kind()))
         .findFirst()
@@ -132,11 +137,16 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
     Set<String> presentKindsAndNames = new HashSet<>();
     objects.forEach(object -> presentKindsAndNames.add(object.kind() + "/" + object.name()));
     return objects.stream()
+        // A name with a variable is unknown until a tool such as envsubst replaces it.
         .filter(object -> !object.name().contains("${") && !PatchFragments.isPartial(object))
         .filter(object -> !isTestHook(object) && !isGenerated(object, presentKindsAndNames))
         .toList();
   }
 
+  /**
+   * Whether an object has an owner, and either is of a kind that controllers create, or its owner
+   * is among the objects.
+   */
   private static boolean isGenerated(KubernetesObject object, Set<String> presentKindsAndNames) {
     return object
         .root()
@@ -161,7 +171,8 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
   }
 
   private static boolean hasTemplateExpression(KubernetesObject object) {
-    return !TEMPLATED_KINDS.contains(object.kind()) && hasTemplateExpression(object.root(), true);
+    return !TEMPLATED_KINDS.contains(object.kind())
+        && hasTemplateExpression(object.root(), /* isTopLevel= */ true);
   }
 
   /** Whether an expression stands in place of a value. The data of ConfigMaps may hold any text. */
@@ -169,13 +180,16 @@ record ManifestFile(List<KubernetesObject> objects, List<ReadProblem> problems) 
     if (value.isScalar()) {
       return !value.quoted() && value.written().contains("{{");
     }
-    return value.items().stream().anyMatch(item -> hasTemplateExpression(item, false))
+    return value.items().stream()
+            .anyMatch(item -> hasTemplateExpression(item, /* isTopLevel= */ false))
         || value.entries().stream()
             .filter(
                 entry ->
                     !(isTopLevel
                         && Set.of("data", "stringData", "binaryData").contains(entry.key())))
             .anyMatch(
-                entry -> entry.key().contains("{{") || hasTemplateExpression(entry.value(), false));
+                entry ->
+                    entry.key().contains("{{")
+                        || hasTemplateExpression(entry.value(), /* isTopLevel= */ false));
   }
 }

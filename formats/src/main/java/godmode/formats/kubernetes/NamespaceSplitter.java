@@ -13,17 +13,21 @@ import java.util.TreeMap;
 
 /**
  * Gives each namespace a unit of its own wherever an environment uses one name in several
- * namespaces, so that the facts of the namesakes are not mixed.
+ * namespaces, so that the facts of the namesakes are not mixed. A unit is a set of Kubernetes
+ * objects that are deployed together.
  */
 final class NamespaceSplitter {
   private record Name(Environment environment, String name) {}
 
   private final Map<Name, Set<String>> namespacesByObjectName = new HashMap<>();
+
+  /** The namespaces of the units that have exactly one, by the unit's path and environment. */
   private final Map<Evidence.Source, Set<String>> namespacesByUnit = new HashMap<>();
 
   private NamespaceSplitter(List<KubernetesObjects> units) {
     for (KubernetesObjects objects : units) {
       for (KubernetesObject object : objects.objects()) {
+        // Only workloads and custom resources become components whose names could clash.
         if (object.mayRun() && !object.namespace().isEmpty()) {
           namespacesByObjectName
               .computeIfAbsent(
@@ -49,6 +53,7 @@ final class NamespaceSplitter {
 
   private List<KubernetesObjects> parts(KubernetesObjects objects) {
     Optional<String> soleNamespace = objects.namespace();
+    // A unit without a sole namespace has several, or an unknown one.
     if (soleNamespace.isEmpty()) {
       return hasNamesakes(objects) ? byNamespace(objects) : List.of(objects);
     }
@@ -75,6 +80,8 @@ final class NamespaceSplitter {
           .add(object);
     }
     String chartNamespace = unit.destination().namespace();
+    // The "absent" charts are released with the unit but are not in the repository; they run in the
+    // destination's namespace.
     if (!unit.absent().isEmpty()) {
       objectsByNamespace.putIfAbsent(chartNamespace, List.of());
     }

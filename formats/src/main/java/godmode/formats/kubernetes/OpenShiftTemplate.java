@@ -102,7 +102,7 @@ final class OpenShiftTemplate {
         withoutSecret(name, defaultValue(parameter))
             .text()
             .orElse(name.toLowerCase(Locale.ROOT).replace('_', '-'));
-    return ConfigNode.scalar(parameter.place(), text, true);
+    return ConfigNode.scalar(parameter.place(), text, /* quoted= */ true);
   }
 
   private ConfigNode substituteInTree(ConfigNode node) {
@@ -153,6 +153,8 @@ final class OpenShiftTemplate {
   private String substituteInText(String original) {
     Matcher reference = TEXT_REFERENCE.matcher(original);
     StringBuilder result = new StringBuilder();
+    // Repeated references could expand to a huge text, so substitution stops at the size limit of a
+    // value.
     while (result.length() <= ConfigNode.LENGTH_MAX && reference.find()) {
       String value =
           Optional.ofNullable(valuesByParameter.get(reference.group(1)))

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  */
 final class OpenShiftTemplates {
 
+  // Throughout this class, Environment.DEFAULT means that a name or a path suggests no environment.
   /**
    * Matches a command such as {@code oc -n shop process -f app.yaml}. Group 1 holds the options
    * before the subcommand.
@@ -166,7 +167,8 @@ final class OpenShiftTemplates {
       String[] nameAndValue = word.value().split("=", 2);
       if (nameAndValue.length == 2) {
         ConfigNode value =
-            ConfigNode.scalar(word.at(), ScriptCommands.unquoted(nameAndValue[1]), true);
+            ConfigNode.scalar(
+                word.at(), ScriptCommands.unquoted(nameAndValue[1]), /* quoted= */ true);
         values.put(
             nameAndValue[0],
             nameAndValue[1].contains("$")
@@ -194,7 +196,7 @@ final class OpenShiftTemplates {
       } else if (matchingFiles.isEmpty() || !alternativeFiles.isEmpty()) {
         String reason =
             "the parameter file is not in the repository, so the parameters are unknown";
-        unreadFile = Optional.of(ConfigNode.unresolved(option.at(), "", reason));
+        unreadFile = Optional.of(ConfigNode.unresolved(option.at(), /* written= */ "", reason));
       } else {
         alternativeFiles = matchingFiles;
       }
@@ -272,7 +274,7 @@ final class OpenShiftTemplates {
     for (String folder = script.folder(); ; folder = RepositoryPath.folder(folder)) {
       List<SourceFile> matchingFiles =
           RepositoryPath.resolve(folder, path)
-              .map(fullPath -> filesMatching("", fullPath))
+              .map(fullPath -> filesMatching(/* prefixRegex= */ "", fullPath))
               .orElse(List.of());
       if (!matchingFiles.isEmpty()) {
         return matchingFiles;

@@ -10,7 +10,17 @@ import java.util.List;
  * development values. Those values are a starting point, not a deployment.
  */
 final class PublishedCharts {
+
+  /**
+   * The charts as rendered with the values files beside them; empty if the user gave {@code
+   * --values}.
+   */
   private final List<RenderedChart> ownCharts;
+
+  /**
+   * The renderings that are reviewed: the explicit releases, and the renderings of the charts that
+   * no release replaces.
+   */
   private final List<RenderedChart> deployedCharts;
 
   private PublishedCharts(List<RenderedChart> ownCharts, List<RenderedChart> deployedCharts) {
@@ -35,7 +45,8 @@ final class PublishedCharts {
 
   /** Whether this is such a chart with the values it comes with, not a release of it. */
   boolean has(RenderedChart chart) {
-    // The defaults must be the only rendering of the chart that is not for development.
+    // The default environment is the rendering without an extra values file. It must be the only
+    // rendering of the chart that is not for development.
     return chart.environment().equals(Environment.DEFAULT)
         && ownCharts.stream().anyMatch(ownChart -> isSame(ownChart, chart))
         && deployedCharts.stream()
@@ -51,8 +62,9 @@ final class PublishedCharts {
    * development or production.
    */
   boolean isOnlyOwn(RenderedChart chart) {
+    boolean isWithoutValuesOption = !ownCharts.isEmpty();
     return chart.environment().equals(Environment.DEFAULT)
-        && !ownCharts.isEmpty()
+        && isWithoutValuesOption
         && deployedCharts.stream()
             .filter(rendering -> rendering.folder().equals(chart.folder()))
             .allMatch(

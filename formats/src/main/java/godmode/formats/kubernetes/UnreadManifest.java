@@ -80,6 +80,7 @@ public record UnreadManifest(SourceLocation at, List<String> kinds, String text)
   /** False if its path names another environment. */
   public boolean mayApplyIn(Environment environment) {
     Environment pathEnvironment = EnvironmentFromPath.environment(at.file());
+    // A path that names no environment (DEFAULT) can apply in all of them.
     return pathEnvironment.equals(Environment.DEFAULT) || pathEnvironment.equals(environment);
   }
 

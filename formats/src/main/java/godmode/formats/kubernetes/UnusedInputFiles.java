@@ -57,7 +57,8 @@ enum UnusedInputFiles {
   }
 
   private boolean isInput(SourceFile file) {
-    // A file with an API version is a manifest, whatever its name.
+    // Examples, and files in folders for tests or documentation, are not meant to be used. A file
+    // with an API version is a manifest, whatever its name.
     return pathPattern.matcher(file.path()).matches()
         && !EXAMPLE.matcher(file.name()).find()
         && DeployablePathFilter.isDeployed(file)

@@ -101,7 +101,7 @@ final class FieldPath {
                         .map(
                             place ->
                                 isLastSegment
-                                    ? ConfigNode.scalar(place, "", true)
+                                    ? ConfigNode.scalar(place, "", /* quoted= */ true)
                                     : ConfigTreeCopier.empty(place)));
     return child
         .flatMap(value -> change(value, depth + 1, change, createAt))

@@ -52,6 +52,8 @@ final class Generators {
     Optional<MutableResource> existing =
         resources.stream()
             .filter(
+                // A resource also answers to the names that it had before a prefix or a suffix was
+                // added.
                 resource -> resource.kind().equals(kind) && resource.isCalled(name.get().written()))
             .findFirst();
     if (existing.isPresent()) {
@@ -75,8 +77,10 @@ final class Generators {
             ConfigNode.mapping(
                 at,
                 List.of(
-                    new ConfigNode.Entry("apiVersion", at, ConfigNode.scalar(at, "v1", true)),
-                    new ConfigNode.Entry("kind", at, ConfigNode.scalar(at, kind, true)),
+                    new ConfigNode.Entry(
+                        "apiVersion", at, ConfigNode.scalar(at, "v1", /* quoted= */ true)),
+                    new ConfigNode.Entry(
+                        "kind", at, ConfigNode.scalar(at, kind, /* quoted= */ true)),
                     new ConfigNode.Entry("metadata", at, metadata),
                     new ConfigNode.Entry(dataField, at, data)))));
   }
@@ -94,7 +98,8 @@ final class Generators {
             data,
             text.substring(0, equalsIndex),
             start,
-            ConfigNode.scalar(valueLocation, unquoted(text.substring(equalsIndex + 1)), true));
+            ConfigNode.scalar(
+                valueLocation, unquoted(text.substring(equalsIndex + 1)), /* quoted= */ true));
       }
     }
     for (ConfigNode item : items(generator, "files")) {
@@ -112,7 +117,7 @@ final class Generators {
                     data,
                     key,
                     item.place(),
-                    ConfigNode.scalar(start, sourceFile.text().orElse(""), true));
+                    ConfigNode.scalar(start, sourceFile.text().orElse(""), /* quoted= */ true));
               });
     }
     List<ConfigNode> envFileItems = new ArrayList<>(items(generator, "envs"));
@@ -150,7 +155,7 @@ final class Generators {
             new SourceLocation(file.path(), lineNumber, line.indexOf('=') + 2);
         values.put(
             text.substring(0, equalsIndex),
-            ConfigNode.scalar(valueLocation, text.substring(equalsIndex + 1), true));
+            ConfigNode.scalar(valueLocation, text.substring(equalsIndex + 1), /* quoted= */ true));
       }
     }
     return values;
@@ -170,7 +175,8 @@ final class Generators {
     if (sourceFile.isEmpty()) {
       String message =
           "generator file " + path + " is not in the reviewed directory; add it or its example";
-      // "ashboard" matches both dashboard and Dashboard.
+      // A "detail" is a problem that leaves the review complete. "ashboard" matches both dashboard
+      // and Dashboard.
       boolean isDetail =
           CERTIFICATE_EXTENSIONS.contains(FileTypes.extension(path)) || path.contains("ashboard");
       buildState.problem(new ReadProblem(item.place(), message, isDetail));

@@ -44,13 +44,16 @@ final class JsonPatch {
     List<String> path = segments(pointer.get());
     Optional<ConfigNode> value = operation.at("value");
     return switch (operation.text("op").orElse("")) {
-      case "add" -> value.flatMap(v -> put(document, path, 0, v, Mode.ADD));
-      case "replace" -> value.flatMap(v -> put(document, path, 0, v, Mode.REPLACE));
+      case "add" -> value.flatMap(newValue -> put(document, path, 0, newValue, Mode.ADD));
+      case "replace" -> value.flatMap(newValue -> put(document, path, 0, newValue, Mode.REPLACE));
       case "remove" -> remove(document, path, 0);
       case "test" ->
           find(document, path)
               .filter(
-                  actual -> value.filter(v -> v.toString().equals(actual.toString())).isPresent())
+                  actual ->
+                      value
+                          .filter(newValue -> newValue.toString().equals(actual.toString()))
+                          .isPresent())
               .map(found -> document);
       case "copy" ->
           from(document, operation)
@@ -107,6 +110,11 @@ final class JsonPatch {
         : Optional.empty();
   }
 
+  /**
+   * Adds or replaces a value; empty if the path does not fit the tree.
+   *
+   * @param depth the index of the path's segment that applies to the node; 0 at the document's root
+   */
   private static Optional<ConfigNode> put(
       ConfigNode node, List<String> path, int depth, ConfigNode value, Mode mode) {
     String segment = path.get(depth);
