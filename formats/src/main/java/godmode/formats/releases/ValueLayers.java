@@ -15,11 +15,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The values that a reference gives to a chart: files, texts, mappings, ConfigMaps and single
- * paths. What cannot be read becomes an unresolved layer, as it may set anything.
+ * Collects the values that a release, such as an Argo CD application or a Flux HelmRelease, gives
+ * to its Helm chart: files, texts, mappings, ConfigMaps and single paths. The declaration of that
+ * release is called the reference. What cannot be read becomes an unresolved layer, as it may set
+ * anything.
  */
 final class ValueLayers {
-  /** The tag of the name of a file that code reads. */
+  /** The YAML tag that marks a text as the name of a values file that infrastructure code reads. */
   static final String FILE = "!file";
 
   /** Matches a text that starts like YAML, such as {@code replicas: 3}, and so is no file name. */
@@ -35,8 +37,13 @@ final class ValueLayers {
   private static final Set<String> OBJECT_REFERENCE_KEYS =
       Set.of("configMapRef", "configMapKeyRef", "secretRef", "secretKeyRef");
 
+  /** Looks up the files and Kubernetes objects of the repository. */
   private final ReferenceResolver references;
+
+  /** The folder of the file that declares the release. */
   private final String folder;
+
+  /** The trees of values, lowest precedence first. */
   private final List<ConfigNode> layers = new ArrayList<>();
 
   /**
@@ -56,6 +63,7 @@ final class ValueLayers {
     } else if (layer.isUnresolved()) {
       layers.add(layer);
     } else if (layer.isMapping()) {
+      // A mapping either points to a ConfigMap or Secret, or holds the values itself.
       if (!addIfObjectReference(layer)) {
         layers.add(layer);
       }
@@ -73,6 +81,7 @@ final class ValueLayers {
     } else if (assignments.isScalar()) {
       layers.addAll(HelmSetPaths.of(assignments));
     } else if (assignments.isMapping()) {
+      // A mapping is one assignment, {name: a.b, value: c}, or else has the paths as its keys.
       Optional<ConfigNode> parts = HelmSetPaths.ofParts(assignments);
       if (parts.isPresent()) {
         layers.add(parts.get());
@@ -80,6 +89,7 @@ final class ValueLayers {
         assignments.entries().forEach(e -> layers.add(HelmSetPaths.tree(e.key(), e.value())));
       }
     } else {
+      // Only an unresolved node is left, which may set anything.
       layers.add(assignments);
     }
   }
@@ -105,7 +115,7 @@ final class ValueLayers {
   }
 
   private void addUnresolved(SourceLocation at, String reason) {
-    layers.add(ConfigNode.unresolved(at, "", reason));
+    layers.add(ConfigNode.unresolved(at, /* written= */ "", reason));
   }
 
   /**
@@ -117,16 +127,19 @@ final class ValueLayers {
     // In Argo CD, $values/path is relative to the root of the source with that ref.
     boolean startsWithSourceRef = path.matches("\\$[A-Za-z][\\w-]*/.*");
     path = startsWithSourceRef ? path.substring(path.indexOf('/') + 1) : path;
+    // A path with a variable, a template expression or a URL names no file that can be found here.
     if (path.contains("$") || path.contains("{{") || path.contains("://")) {
       return Optional.empty();
     }
-    String from = startsWithSourceRef ? "" : folder;
+    String searchFolder = startsWithSourceRef ? "" : folder;
     while (true) {
-      Optional<String> resolvedPath = RepositoryPath.resolve(from, path).filter(this::exists);
-      if (resolvedPath.isPresent() || from.isEmpty()) {
+      Optional<String> resolvedPath =
+          RepositoryPath.resolve(searchFolder, path).filter(this::exists);
+      if (resolvedPath.isPresent() || searchFolder.isEmpty()) {
+        // Only a path from the root of a source can start above the reviewed directory.
         return resolvedPath.isPresent() || !startsWithSourceRef ? resolvedPath : shortened(path);
       }
-      from = RepositoryPath.folder(from);
+      searchFolder = RepositoryPath.folder(searchFolder);
     }
   }
 
@@ -172,6 +185,7 @@ final class ValueLayers {
             .orElse("values.yaml");
     Optional<ConfigNode> object = references.object(kind, name.get());
     Optional<ConfigNode> data = object.flatMap(manifest -> data(manifest, key));
+    // With targetPath, Flux takes the data as the single value at that path instead of as YAML.
     Optional<String> targetPath = reference.text("targetPath");
     if (data.isPresent() && targetPath.isPresent()) {
       layers.add(HelmSetPaths.tree(targetPath.get(), data.get()));
@@ -211,7 +225,7 @@ final class ValueLayers {
     try {
       byte[] bytes = Base64.getMimeDecoder().decode(encoded.written());
       String text = new String(bytes, StandardCharsets.UTF_8);
-      return Optional.of(ConfigNode.scalar(encoded.place(), text, true));
+      return Optional.of(ConfigNode.scalar(encoded.place(), text, /* quoted= */ true));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -24,14 +24,15 @@ public final class EnvoyRoutes {
       Map<String, ConfigNode> clustersByName = new HashMap<>();
       root.below("static_resources.clusters")
           .forEach(it -> it.text("name").ifPresent(name -> clustersByName.put(name, it)));
-      for (ConfigNode manager :
+      for (ConfigNode connectionManager :
           root.below("static_resources.listeners.filter_chains.filters.typed_config")) {
-        for (ConfigNode host : manager.below("route_config.virtual_hosts")) {
-          for (ConfigNode route : host.below("routes")) {
+        for (ConfigNode virtualHost : connectionManager.below("route_config.virtual_hosts")) {
+          for (ConfigNode route : virtualHost.below("routes")) {
             route
                 .text("route.cluster")
                 .map(clustersByName::get)
-                .ifPresent(cluster -> routes.add(route(route, host, manager, cluster)));
+                .ifPresent(
+                    cluster -> routes.add(route(route, virtualHost, connectionManager, cluster)));
           }
         }
       }
@@ -40,17 +41,20 @@ public final class EnvoyRoutes {
   }
 
   private static ProxyRoute route(
-      ConfigNode route, ConfigNode host, ConfigNode manager, ConfigNode cluster) {
+      ConfigNode route, ConfigNode virtualHost, ConfigNode connectionManager, ConfigNode cluster) {
     List<RawSetting> settings = new ArrayList<>(RawSettingParser.ofTree(route));
     // A route without a retry policy inherits that of its virtual host; earlier settings take
     // precedence.
-    host.at("retry_policy").ifPresent(it -> settings.addAll(prefixed("route.retry_policy.", it)));
-    manager
+    virtualHost
+        .at("retry_policy")
+        .ifPresent(it -> settings.addAll(prefixed("route.retry_policy.", it)));
+    connectionManager
         .at("common_http_protocol_options")
         .ifPresent(it -> settings.addAll(prefixed("manager.", it)));
     settings.addAll(prefixed("cluster.", cluster));
     return new ProxyRoute(
         route.text("match.prefix").or(() -> route.text("match.path")).orElse(""),
+        // The route's targets are the addresses of its cluster's endpoints.
         settings.stream()
             .filter(it -> it.key().endsWith(".socket_address.address"))
             .map(RawSetting::value)

@@ -83,6 +83,7 @@ public final class HaproxyConfiguration {
                   checksRole || defaultsCheckRole,
                   firstServerLocation));
         }
+        // The health check of a defaults section applies to all sections after it.
         defaultsCheckRole = name.equals("defaults") ? checksRole : defaultsCheckRole;
         name = section.group(1).equals("defaults") ? "defaults" : section.group(2);
         servers.clear();

@@ -93,6 +93,7 @@ public final class HaproxyRoutes {
   /** The line by which a frontend sends requests to a backend. */
   private static Optional<RawSetting> backendSelection(Block frontend, Block backend) {
     return Stream.concat(frontend.all("default_backend"), frontend.all("use_backend"))
+        // The first word of both directives is the name of the backend.
         .filter(it -> word(it.value(), 0).equals(backend.name()))
         .findFirst();
   }
@@ -138,6 +139,7 @@ public final class HaproxyRoutes {
             keyword.equals("timeout") ? (keyword + " " + word(normalizedLine, 1)).strip() : keyword;
         String value = normalizedLine.substring(key.length()).strip();
         int column = Math.max(0, row.lastIndexOf(value));
+        // Each line goes to the front, because the later of two equal keywords wins.
         sectionSettings.add(
             0,
             new RawSetting(

@@ -44,7 +44,7 @@ public final class LineBasedProxyConfiguration {
       boolean isRedirect = lines[i].strip().startsWith("RewriteRule") && !lines[i].contains("P");
       if (matcher.matches() && !isRedirect) {
         SourceLocation location = new SourceLocation(file.path(), i + 1, matcher.start(1) + 1);
-        endpoints.add(new Endpoint("", matcher.group(1), location));
+        endpoints.add(new Endpoint(/* technology= */ "", matcher.group(1), location));
       }
     }
     return endpoints;

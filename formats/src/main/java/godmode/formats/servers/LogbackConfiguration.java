@@ -44,6 +44,7 @@ public final class LogbackConfiguration {
     Matcher appender = APPENDER.matcher(text);
     while (appender.find()) {
       String technology = technology(appender.group(1));
+      // An appender of another class is not known to send over the network.
       if (technology.isEmpty()) {
         continue;
       }
@@ -62,6 +63,7 @@ public final class LogbackConfiguration {
     return endpoints;
   }
 
+  /** The product that an appender sends to; empty if its class is not known. */
   private static String technology(String appenderClass) {
     String simpleName = appenderClass.substring(appenderClass.lastIndexOf('.') + 1);
     if (simpleName.startsWith("Logstash") || appenderClass.startsWith("net.logstash.")) {

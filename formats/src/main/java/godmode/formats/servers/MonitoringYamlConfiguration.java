@@ -22,6 +22,7 @@ public final class MonitoringYamlConfiguration {
       for (ConfigNode job : items(root, "scrape_configs")) {
         for (ConfigNode group : items(job, "static_configs")) {
           for (ConfigNode target : items(group, "targets")) {
+            // A scrape target can be any product, so its technology is left empty.
             add(endpoints, "", target);
           }
         }
@@ -88,9 +89,10 @@ public final class MonitoringYamlConfiguration {
     return values;
   }
 
+  /** The items under a key, with nested lists flattened. A single value counts as one item. */
   private static List<ConfigNode> items(ConfigNode parent, String key) {
     List<ConfigNode> values = new ArrayList<>();
-    parent.at(key).ifPresent(value -> flatten(value, 0, values));
+    parent.at(key).ifPresent(value -> flatten(value, /* depth= */ 0, values));
     return values;
   }
 

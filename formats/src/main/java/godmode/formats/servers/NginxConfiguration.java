@@ -57,7 +57,8 @@ public final class NginxConfiguration {
       Matcher server = SERVER.matcher(upstream.group(2));
       while (server.find()) {
         int addressOffset = upstream.start(2) + server.start(1);
-        servers.add(new Endpoint("", server.group(1), place(file, text, addressOffset)));
+        servers.add(
+            new Endpoint(/* technology= */ "", server.group(1), place(file, text, addressOffset)));
       }
       serversByUpstream.put(upstream.group(1), servers);
     }
@@ -72,7 +73,8 @@ public final class NginxConfiguration {
         // "unix:" starts the path of a socket, and php-handler is the usual name of an upstream for
         // PHP-FPM. Neither is a host.
       } else if (!Set.of("unix", "php-handler").contains(host)) {
-        endpoints.add(new Endpoint("", address, place(file, text, pass.start(1))));
+        endpoints.add(
+            new Endpoint(/* technology= */ "", address, place(file, text, pass.start(1))));
       }
     }
     return endpoints.stream().distinct().toList();

@@ -63,6 +63,8 @@ public final class NginxRoutes {
     collectIncludedNames(topLevel, includedFileNames);
     files.forEach(
         (name, directives) -> {
+          // A file that an include names is expanded there, and the main file with the http block
+          // is already added.
           if (!includedFileNames.contains(name)
               && directives.stream().noneMatch(it -> it.name().equals("http"))) {
             httpDirectives.addAll(directives);
@@ -77,7 +79,7 @@ public final class NginxRoutes {
             .filter(it -> it.name().equals("http"))
             .map(it -> new RawSetting("block", it.name(), it.at()))
             .toList();
-    reader.visit(expandedDirectives, "", httpBlockMarkers, 0);
+    reader.visit(expandedDirectives, /* path= */ "", httpBlockMarkers, /* depth= */ 0);
     return reader.routes;
   }
 
@@ -101,6 +103,7 @@ public final class NginxRoutes {
       if (!directive.name().equals("include")) {
         result.add(directive);
       } else if (directivesByFileName.containsKey(file) && visitedFiles.add(file)) {
+        // Each file is expanded only once, so that files which include each other do not loop.
         result.addAll(expanded(directivesByFileName.getOrDefault(file, List.of()), visitedFiles));
       } else if (!HARMLESS_INCLUDE.matcher(file).matches()) {
         result.add(directive);
@@ -109,6 +112,12 @@ public final class NginxRoutes {
     return result;
   }
 
+  /**
+   * Adds the routes in a block and in the blocks below it.
+   *
+   * @param path the path of the enclosing location; empty outside any location
+   * @param inherited the settings of the enclosing blocks, the innermost first
+   */
   private void visit(
       List<NginxDirective> block, String path, List<RawSetting> inherited, int depth) {
     List<NginxDirective> directives = expanded(block, new HashSet<>());
@@ -116,7 +125,7 @@ public final class NginxRoutes {
     if (visitedDirectiveCount > DIRECTIVES_MAX || depth > DEPTH_MAX) {
       return;
     }
-    List<RawSetting> settings = new ArrayList<>(settings("", directives));
+    List<RawSetting> settings = new ArrayList<>(settings(/* prefix= */ "", directives));
     // A block that sets any header inherits none.
     boolean setsHeaders =
         directives.stream().anyMatch(it -> it.name().equals(SET_HEADER_DIRECTIVE));
@@ -152,6 +161,8 @@ public final class NginxRoutes {
       }
     }
     List<RawSetting> settings = new ArrayList<>(inherited);
+    // The module, such as proxy or fastcgi, is the prefix of the directives that apply to this
+    // route.
     settings.add(new RawSetting("module", pass.name().replace("_pass", ""), pass.at()));
     NginxDirective upstream = upstreams.get(HOST.matcher(address).replaceFirst("$1"));
     if (upstream == null) {
@@ -164,6 +175,7 @@ public final class NginxRoutes {
 
   private static List<RawSetting> settings(String prefix, List<NginxDirective> directives) {
     return directives.stream()
+        // A directive with a block opens a scope and sets nothing itself.
         .filter(it -> it.block().isEmpty())
         .map(
             it ->

@@ -75,8 +75,8 @@ public final class Assignments {
   public static List<RawSetting> of(
       String fileName, String text, SourceLocation start, List<RawSetting> environment) {
     boolean isYaml = fileName.matches(".*\\.ya?ml");
-    boolean isProgram = fileName.matches(".*\\.(py|rb)");
-    boolean isScript = (text.startsWith("#!") && !isProgram) || fileName.endsWith(".sh");
+    boolean isPythonOrRuby = fileName.matches(".*\\.(py|rb)");
+    boolean isShellScript = (text.startsWith("#!") && !isPythonOrRuby) || fileName.endsWith(".sh");
     Map<String, RawSetting> settingsByKey = new LinkedHashMap<>();
     TreeMap<Integer, String> keysByIndent = new TreeMap<>();
     int lineIndex = -1;
@@ -110,10 +110,12 @@ public final class Assignments {
       RawSetting setting =
           evaluated(new RawSetting(key, valueText, valueLocation), visibleSettings);
       RawSetting earlier = settingsByKey.get(key);
-      boolean overridesEarlier = (isProgram || isScript) && !isIndented;
+      // In code, a later top-level assignment wins. In other files, two different values leave the
+      // result open.
+      boolean overridesEarlier = (isPythonOrRuby || isShellScript) && !isIndented;
       // An indented assignment in code is inside a condition or a function, so it may not run.
       boolean isUndecided =
-          ((isProgram || isScript) && isIndented)
+          ((isPythonOrRuby || isShellScript) && isIndented)
               || (!overridesEarlier && earlier != null && !earlier.value().equals(setting.value()));
       settingsByKey.put(key, isUndecided ? new RawSetting(key, UNDECIDED, valueLocation) : setting);
     }
@@ -133,6 +135,10 @@ public final class Assignments {
     return new RawSetting(setting.key(), current.value().strip(), current.at());
   }
 
+  /**
+   * One step of the evaluation; empty if the value cannot be simplified. The key of the result is
+   * not used.
+   */
   private static Optional<RawSetting> evaluatedOnce(
       RawSetting setting, List<RawSetting> visibleSettings) {
     String text = setting.value().strip();
@@ -150,10 +156,12 @@ public final class Assignments {
         Optional<String> fallback =
             Optional.ofNullable(variable.group(2)).filter(it -> !it.isBlank());
         return named(variable.group(1), visibleSettings)
+            // An empty variable counts as unset, as in the shell's ${NAME:-fallback}.
             .filter(it -> !it.value().isEmpty())
             .or(() -> fallback.map(it -> new RawSetting("", it, setting.at())));
       }
     }
+    // A plain number is already evaluated, and would otherwise never end the evaluation.
     if (PRODUCT.matcher(text).matches() && !text.matches("\\d+")) {
       BigInteger product =
           Stream.of(text.replaceAll("[_\\s]", "").split("\\*", -1))
@@ -173,6 +181,7 @@ public final class Assignments {
           .max(
               Comparator.comparing((RawSetting it) -> it.value().length())
                   .thenComparing(RawSetting::value))
+          // Only numbers and names are bounds; any other text with one comma is left as it is.
           .filter(unused -> text.matches("[\\w\\s,:]+"));
     }
     return named(text, visibleSettings);

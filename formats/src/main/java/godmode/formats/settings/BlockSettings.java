@@ -43,6 +43,7 @@ final class BlockSettings {
     for (Body.Block block : body.blocks()) {
       String key = prefix + block.type();
       settings.add(
+          // A block without labels has no value of its own, so "{}" only shows that it exists.
           new RawSetting(key, block.labels().isEmpty() ? "{}" : block.label(0), block.at()));
       String labels = block.labels().isEmpty() ? "" : "." + String.join(".", block.labels());
       add(key + labels + ".", block.body(), settings);

@@ -69,6 +69,7 @@ public final class ContainerCommand {
       return fields;
     }
     List<ConfigNode> effectiveFields = new ArrayList<>();
+    // The script's position counts the words of the whole command, starting with the entry point.
     int firstWordIndex = imageEntrypoint.size();
     for (ConfigNode field : fields) {
       effectiveFields.add(
@@ -113,6 +114,12 @@ public final class ContainerCommand {
             .toString());
   }
 
+  /**
+   * The items that have an effect. Words after the script of {@code sh -c} have none, unless the
+   * script reads them as {@code $1} or {@code "$@"}.
+   *
+   * @param firstWordIndex the position of the first item among the words of the whole command
+   */
   private static ConfigNode usedItems(ConfigNode list, int firstWordIndex, ShellScript script) {
     List<ConfigNode> keptItems = new ArrayList<>();
     for (int i = 0; i < list.items().size(); i++) {
@@ -146,6 +153,7 @@ public final class ContainerCommand {
     if (text.equals(node.written())) {
       return node;
     }
+    // A command with a variable that has no value must stay marked as unresolved.
     return node.isUnresolved()
         ? ConfigNode.unresolved(node.place(), text, node.reason())
         : node.withText(text);

@@ -76,9 +76,11 @@ public final class RawSettingParser {
    * @param arguments the parts of a command, in order
    */
   public static List<RawSetting> ofArguments(List<ConfigNode> arguments) {
+    // A word is held as a setting without a key, only to carry its location.
     List<RawSetting> words = new ArrayList<>();
     for (ConfigNode argument : arguments) {
       // A variable without a value must not hide the other options of its command line.
+      // The text has options, and is no Helm template, whose actions could add or remove words.
       boolean hasVariable =
           argument.isUnresolved()
               && argument.written().matches("(?s).*\\s-.*")
@@ -92,6 +94,7 @@ public final class RawSettingParser {
       String text = word.value();
       int equalsIndex = text.indexOf('=');
       boolean isOption = text.startsWith("-") && text.length() > 1;
+      // A word that is neither an option nor a key=value pair sets nothing.
       if (!isOption && equalsIndex <= 0) {
         continue;
       }
@@ -170,7 +173,7 @@ public final class RawSettingParser {
 
   /**
    * A property of the container under a synthetic key such as {@code PROBE} or {@code
-   * CONTAINER_MEMORY}. Hazards query it like any other setting.
+   * CONTAINER_MEMORY}. The checks for dangerous settings query it like any other setting.
    */
   public static List<RawSetting> ofContainer(String name, Optional<ConfigNode> value) {
     return value.stream()
@@ -306,11 +309,13 @@ public final class RawSettingParser {
       return settings;
     }
     if (name.endsWith(".xml")) {
+      // XML that is not a data grid's is read line by line, like any other file.
       settings.addAll(ofXml(text, start));
       if (!settings.isEmpty()) {
         return settings;
       }
     }
+    // NATS writes blocks in a .conf file, where other products write one setting on each line.
     if (name.endsWith(".hcl") || (name.endsWith(".conf") && BlockSettings.isIn(text))) {
       return BlockSettings.read(text, start);
     }
@@ -340,6 +345,8 @@ public final class RawSettingParser {
 
   /** Gives the scalars of an embedded YAML file the origins that their text has in that file. */
   private static ConfigNode withOrigins(ConfigNode root, String text, SourceLocation start) {
+    // Origins tell which parts of a rendered template were copied from values files. Without any,
+    // there is nothing to pass on.
     if (start.origins().parts().isEmpty()) {
       return root;
     }
@@ -353,6 +360,8 @@ public final class RawSettingParser {
   private static ConfigNode withOrigins(
       ConfigNode node, String text, int[] lineStarts, SourceLocation start) {
     int line = node.textPlace().line() - start.line();
+    // Only a scalar that starts within the text has a range of its own; collections are searched
+    // further.
     if (!node.isScalar() || line >= lineStarts.length) {
       return ConfigTreeCopier.map(node, child -> withOrigins(child, text, lineStarts, start));
     }
@@ -448,6 +457,7 @@ public final class RawSettingParser {
     for (ConfigNode.Entry entry : value.entries()) {
       flatten(path.isEmpty() ? entry.key() : path + "." + entry.key(), entry.value(), settings);
     }
+    // A list of scalars is one setting, joined with commas.
     if (!value.items().isEmpty() && value.items().stream().allMatch(ConfigNode::isScalar)) {
       List<String> items = value.items().stream().map(ConfigNode::written).toList();
       settings.add(new RawSetting(path, String.join(",", items), value.place()));
