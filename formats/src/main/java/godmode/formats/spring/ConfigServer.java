@@ -36,7 +36,9 @@ record ConfigServer(String folder, List<String> folders) {
 
   /** What a module serves; empty if it is no config server. */
   static Optional<ConfigServer> of(SpringApplication module, RepositorySnapshot snapshot) {
+    // The settings are read without any profile or variable from a deployment.
     SpringConfiguration settings = module.view(SpringApplication.Activation.NONE);
+    // A config server has server settings, or activates the profile "native" to serve local files.
     if (settings.below("spring.cloud.config.server.").isEmpty()
         && !settings.profiles().contains("native")) {
       return Optional.empty();
@@ -71,27 +73,34 @@ record ConfigServer(String folder, List<String> folders) {
     return folders.stream()
         .anyMatch(
             served ->
+                // The server's own configuration lies in the root of its resources, so that folder
+                // does not count.
                 !served.equals(ownResources)
                     && (file.folder().equals(served) || file.folder().startsWith(served + "/")));
   }
 
   private static List<String> gitFolders(
-      String folder, String uri, SpringConfiguration settings, TreeSet<String> existingFolders) {
+      String moduleFolder,
+      String uri,
+      SpringConfiguration settings,
+      TreeSet<String> existingFolders) {
     List<String> paths = new ArrayList<>();
     for (ConfigNode path : settings.list(GIT_PATHS)) {
       paths.add(FROM_PLACEHOLDER.matcher(path.written()).replaceFirst(""));
     }
     List<String> servedFolders = new ArrayList<>();
+    // The URI names a folder on this machine.
     if (uri.startsWith("file:") || uri.startsWith(".")) {
       String base = uri.replaceFirst("^file:(//)?", "");
       for (String path : paths.isEmpty() ? List.of("") : paths) {
         addIfThere(
             servedFolders,
             existingFolders,
-            localFolder(folder, base + "/" + path, existingFolders));
+            localFolder(moduleFolder, base + "/" + path, existingFolders));
       }
     } else {
-      // The repository that it fetches is often this one, so the folder is local.
+      // The remote repository is often this one, so each search path is tried as a local folder. An
+      // empty path, the root, is left out.
       for (String path : paths) {
         addIfThere(
             servedFolders, existingFolders, Optional.of(path).filter(text -> !text.isEmpty()));
@@ -101,13 +110,13 @@ record ConfigServer(String folder, List<String> folders) {
   }
 
   private static Optional<String> nativeFolder(
-      String folder, String location, TreeSet<String> existingFolders) {
+      String moduleFolder, String location, TreeSet<String> existingFolders) {
     String text = LEADING_PLACEHOLDER.matcher(location.strip()).replaceFirst("file:");
     String path = FROM_PLACEHOLDER.matcher(text).replaceFirst("");
     if (path.startsWith("classpath:")) {
-      return Optional.of(resources(folder, trimmed(path.substring("classpath:".length()))));
+      return Optional.of(resources(moduleFolder, trimmed(path.substring("classpath:".length()))));
     }
-    return localFolder(folder, path.replaceFirst("^file:(//)?", ""), existingFolders);
+    return localFolder(moduleFolder, path.replaceFirst("^file:(//)?", ""), existingFolders);
   }
 
   /**
@@ -115,12 +124,13 @@ record ConfigServer(String folder, List<String> folders) {
    * repository is checked out or mounted.
    */
   private static Optional<String> localFolder(
-      String folder, String path, TreeSet<String> existingFolders) {
+      String moduleFolder, String path, TreeSet<String> existingFolders) {
     // Drops a leading variable, and the segments "." and "..".
     String remainingPath =
         trimmed(path.replaceFirst("^\\$\\{[^}]*}", "").replaceAll("(^|/)\\.{1,2}(?=/|$)", ""));
     while (!remainingPath.isEmpty()) {
-      String pathInModule = folder.isEmpty() ? remainingPath : folder + "/" + remainingPath;
+      String pathInModule =
+          moduleFolder.isEmpty() ? remainingPath : moduleFolder + "/" + remainingPath;
       if (containsFiles(existingFolders, pathInModule)) {
         return Optional.of(pathInModule);
       }
@@ -140,6 +150,10 @@ record ConfigServer(String folder, List<String> folders) {
     folder.filter(path -> containsFiles(existingFolders, path)).ifPresent(servedFolders::add);
   }
 
+  /**
+   * Whether a folder has files, directly or below it. The set holds the folders that directly have
+   * some.
+   */
   private static boolean containsFiles(TreeSet<String> existingFolders, String folder) {
     String firstFromFolder = existingFolders.ceiling(folder);
     String firstBelowFolder = existingFolders.ceiling(folder + "/");
@@ -147,8 +161,9 @@ record ConfigServer(String folder, List<String> folders) {
         || (firstBelowFolder != null && firstBelowFolder.startsWith(folder + "/"));
   }
 
-  private static String resources(String folder, String path) {
-    String base = folder.isEmpty() ? "src/main/resources" : folder + "/src/main/resources";
+  private static String resources(String moduleFolder, String path) {
+    String base =
+        moduleFolder.isEmpty() ? "src/main/resources" : moduleFolder + "/src/main/resources";
     return path.isEmpty() ? base : base + "/" + path;
   }
 

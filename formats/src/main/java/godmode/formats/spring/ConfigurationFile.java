@@ -45,7 +45,12 @@ record ConfigurationFile(SourceFile file, String base, boolean isYaml) {
         : Optional.empty();
   }
 
-  /** The documents of the file as layers that all have one rank. */
+  /**
+   * Returns one layer of settings for each document of the file.
+   *
+   * @param profile the profile in the file's name, if it has one
+   * @param rank the precedence of the file; the higher rank wins
+   */
   List<PropertyLayer> layers(
       Optional<String> profile, int rank, MavenResourceTokens tokens, ProblemSink problems) {
     List<PropertyLayer> layers = new ArrayList<>();
@@ -90,6 +95,10 @@ record ConfigurationFile(SourceFile file, String base, boolean isYaml) {
     return bracketIndex >= 0 && key.endsWith("]") ? key.substring(0, bracketIndex) : key;
   }
 
+  /**
+   * Replaces Maven tokens such as {@code @project.version@}. A value with an unknown token becomes
+   * unresolved.
+   */
   private Property withoutTokens(Property property, MavenResourceTokens tokens) {
     ConfigNode value = property.value();
     if (!value.isScalar() || !MAVEN_TOKEN.matcher(value.written()).find()) {
@@ -101,6 +110,6 @@ record ConfigurationFile(SourceFile file, String base, boolean isYaml) {
         token.find()
             ? ConfigNode.unresolved(
                 value.place(), value.written(), "the build replaces " + token.group())
-            : ConfigNode.scalar(value.place(), text, true));
+            : ConfigNode.scalar(value.place(), text, /* quoted= */ true));
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Resolves {@code spring.config.import}, including profile variants. An imported file is active
- * when the importing file is, and overrides it.
+ * when the importing file is, and overrides it. A layer holds the settings of one document.
  */
 final class ImportedFiles {
 
@@ -119,6 +119,7 @@ final class ImportedFiles {
     }
     List<PropertyLayer> importedLayers = new ArrayList<>();
     for (PropertyLayer layer :
+        // The next higher rank lets the imported file override the importing one.
         configurationFile.get().layers(profile(file), importing.rank() + 1, tokens, problems)) {
       importedLayers.add(layer.onlyWith(importing));
     }

@@ -61,6 +61,7 @@ final class ProfileExpression {
     }
     String name = text.substring(start, parseOffset).strip();
     if (name.isEmpty()) {
+      // A missing operand, as after a trailing comma, matches no profiles.
       return active -> false;
     }
     names.add(name);

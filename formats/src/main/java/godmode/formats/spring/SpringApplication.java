@@ -24,7 +24,10 @@ public final class SpringApplication {
   private static final int INCLUDES_MAX = 100;
 
   private final String folder;
+
+  /** The settings of each document with the profiles that activate it, lowest precedence first. */
   private final List<PropertyLayer> layers;
+
   private final Map<Activation, SpringConfiguration> viewsByActivation = new HashMap<>();
 
   SpringApplication(String folder, List<PropertyLayer> layers) {
@@ -51,7 +54,7 @@ public final class SpringApplication {
     return view(Activation.NONE).get("spring.application.name").filter(ConfigNode::isScalar);
   }
 
-  /** The profiles that file names and documents mention without negation. */
+  /** The profiles that file names and the conditions of documents mention. */
   public SortedSet<String> profiles() {
     TreeSet<String> profiles = new TreeSet<>();
     for (PropertyLayer layer : layers) {
@@ -121,6 +124,7 @@ public final class SpringApplication {
   /** The active settings, lowest precedence first. Profile-specific settings take precedence. */
   private List<Property> settings(Set<String> active) {
     List<Property> settings = new ArrayList<>();
+    // The documents that apply regardless of profiles come first.
     for (PropertyLayer layer : layers) {
       if (!layer.isForProfiles() && layer.counts(active)) {
         settings.addAll(layer.settings());

@@ -87,6 +87,7 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
       boolean isConfigFolder = RepositoryPath.name(file.folder()).equals("config");
       String module = isConfigFolder ? RepositoryPath.folder(file.folder()) : file.folder();
       List<PropertyLayer> layers = layersByModule.get(module);
+      // Only folders of known modules count. A module's resources were already read.
       if (layers != null && !RESOURCES.matcher(file.folder()).matches()) {
         int rank = BESIDE_THE_PROGRAM + (isConfigFolder ? IN_CONFIG_FOLDER : 0);
         layers.addAll(ownLayers(file, rank, tokens, problems));
@@ -95,7 +96,7 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
   }
 
   private static List<PropertyLayer> ownLayers(
-      SourceFile file, int rank, MavenResourceTokens tokens, ProblemSink problems) {
+      SourceFile file, int folderRank, MavenResourceTokens tokens, ProblemSink problems) {
     Optional<ConfigurationFile> configurationFile = ConfigurationFile.of(file);
     Matcher name = OWN_FILE_NAME.matcher(configurationFile.map(ConfigurationFile::base).orElse(""));
     if (configurationFile.isEmpty() || !name.matches()) {
@@ -105,7 +106,11 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
     int formatRank = configurationFile.get().isYaml() ? 0 : PROPERTIES;
     return configurationFile
         .get()
-        .layers(Optional.ofNullable(name.group(2)), kindRank + rank + formatRank, tokens, problems);
+        .layers(
+            Optional.ofNullable(name.group(2)),
+            kindRank + folderRank + formatRank,
+            tokens,
+            problems);
   }
 
   private static List<ConfigServer> servers(
@@ -149,6 +154,7 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
     for (SpringApplication application : withOwnFilesOnly) {
       List<PropertyLayer> layers = new ArrayList<>(application.layers());
       for (ConfigServer server : servers) {
+        // A config server is not its own client.
         if (!server.folder().equals(application.folder())) {
           List<SourceFile> serverFiles =
               Optional.ofNullable(filesByServer.get(server)).orElseThrow();
@@ -186,6 +192,7 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
     List<PropertyLayer> sharedLayers = new ArrayList<>();
     for (SourceFile file : files) {
       int folderIndex = server.folders().indexOf(servedFolder(server, file, name.orElse("")));
+      // The file lies in a subfolder for another client.
       if (folderIndex < 0) {
         continue;
       }
@@ -210,6 +217,7 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
                   // An "application" file in a folder named after the client is for that client
                   // alone.
                   int rank =
+                      // The fallback "/" lets the test fail for a client without a name.
                       file.folder().endsWith("/" + name.orElse("/"))
                           ? SERVED_TO_ONE
                           : SERVED_TO_ALL;
@@ -252,7 +260,11 @@ public final class SpringApplicationReader implements FormatReader<SpringApplica
     return file.layers(profile, rank, tokens, problems);
   }
 
-  /** The application that owns a file: the longest name that is a prefix of it. */
+  /**
+   * Returns the application that a file is for: the longest name that fits its base name, which
+   * lacks the extension. Thus {@code orders-api.yml} belongs to {@code orders-api}, and not to
+   * {@code orders}.
+   */
   private static Optional<String> owner(String base, List<String> applicationNames) {
     return applicationNames.stream()
         .filter(name -> isFor(base, name))

@@ -27,7 +27,11 @@ public final class SpringConfiguration {
   private static final int LENGTH_MAX = 64 * 1024;
 
   private final List<String> profiles;
+
+  /** The winning setting for each normalized key, lowest precedence first. */
   private final Map<String, Property> byKey = new LinkedHashMap<>();
+
+  /** The environment variables of the deployment, by name. */
   private final Map<String, ConfigNode> variables;
 
   SpringConfiguration(
@@ -223,6 +227,7 @@ public final class SpringConfiguration {
       expansion.length += value.get().written().length();
       return replaced(value.get().written(), depth + 1, expansion);
     }
+    // A value that exists but is unresolved does not fall back to the default.
     if (colon >= 0 && value.isEmpty()) {
       return replaced(placeholderBody.substring(colon + 1), depth + 1, expansion);
     }

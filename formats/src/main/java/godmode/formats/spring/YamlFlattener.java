@@ -30,6 +30,7 @@ final class YamlFlattener {
       for (int i = 0; i < items.size(); i++) {
         flatten(key + "[" + i + "]", items.get(i).place(), items.get(i), properties);
       }
+      // A document that is a bare scalar has no key.
     } else if (!key.isEmpty() && !value.isNull()) {
       properties.add(new Property(key, keyPlace, value));
     }

@@ -58,6 +58,7 @@ final class BlockEvaluator {
     return values;
   }
 
+  /** Evaluates a nested block as a map; unknown if the nesting exceeds the evaluation budget. */
   private static Value value(Body.Block block, Evaluator evaluator) {
     Span span = Span.at(block.at());
     return evaluator
@@ -80,6 +81,8 @@ final class BlockEvaluator {
       return List.of();
     }
     if (!collection.isKnown()) {
+      // The content is evaluated once, so that the unknown result keeps its references to other
+      // resources.
       Value sampleBlock = value(content.get(0), evaluator.with(iterator, collection));
       return List.of(
           Value.unknown(span, collection.reason()).derivedFrom(List.of(collection, sampleBlock)));

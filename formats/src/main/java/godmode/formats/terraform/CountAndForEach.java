@@ -48,7 +48,10 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
         .orElseGet(
             () ->
                 new CountAndForEach(
-                    Shape.SINGLE, List.of(new Instance("", "", evaluator)), at, ""));
+                    Shape.SINGLE,
+                    List.of(new Instance(/* key= */ "", /* suffix= */ "", evaluator)),
+                    at,
+                    /* reason= */ ""));
   }
 
   private static CountAndForEach counted(Value count, Evaluator evaluator, Span at) {
@@ -64,7 +67,7 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
       Value index = Value.map(at, Map.of("index", Value.of(count.span(), i)));
       instances.add(new Instance(String.valueOf(i), "[" + i + "]", evaluator.with("count", index)));
     }
-    return new CountAndForEach(Shape.LIST, instances, at, "");
+    return new CountAndForEach(Shape.LIST, instances, at, /* reason= */ "");
   }
 
   private static CountAndForEach keyed(Value collection, Evaluator evaluator, Span at) {
@@ -82,7 +85,7 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
       String name = key.partialText();
       instances.put(name, new Instance(name, "[\"" + name + "\"]", instanceEvaluator));
     }
-    return new CountAndForEach(Shape.MAP, List.copyOf(instances.values()), at, "");
+    return new CountAndForEach(Shape.MAP, List.copyOf(instances.values()), at, /* reason= */ "");
   }
 
   private static CountAndForEach unknown(
@@ -93,7 +96,8 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
             : countOrCollection.reason();
     Value unknown =
         Value.unknown(countOrCollection.span(), reason).derivedFrom(List.of(countOrCollection));
-    Instance representative = new Instance("", "", evaluator.with(iteratorName, unknown));
+    Instance representative =
+        new Instance(/* key= */ "", /* suffix= */ "", evaluator.with(iteratorName, unknown));
     return new CountAndForEach(Shape.UNKNOWN, List.of(representative), at, reason);
   }
 

@@ -30,7 +30,10 @@ final class DevelopmentDefault {
 
   private DevelopmentDefault() {}
 
-  /** The invocation with such variables unknown; empty if it has none, or is for development. */
+  /**
+   * Returns the invocation with the stage variables unknown that are not set and default to
+   * development. It is empty if there are none, or if the environment really is for development.
+   */
   static Optional<Invocation> leftOpen(Invocation invocation) {
     Map<String, Expression> unknownStages = new LinkedHashMap<>();
     for (String name : StageVariables.NAMES) {
@@ -45,7 +48,8 @@ final class DevelopmentDefault {
     if (unknownStages.isEmpty() || invocation.environment().isForDevelopment()) {
       return Optional.empty();
     }
-    Inputs inputs = invocation.inputs().overriddenBy(new Inputs(unknownStages, Optional.empty()));
+    Inputs inputs =
+        invocation.inputs().overriddenBy(new Inputs(unknownStages, /* rest= */ Optional.empty()));
     return Optional.of(StageVariables.with(invocation, invocation.environment(), inputs));
   }
 

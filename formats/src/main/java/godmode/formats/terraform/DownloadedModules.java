@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
  * lock file wins, so that all machines read the same files.
  */
 final class DownloadedModules implements ModuleStore {
-  /** No reviewed file is below {@code .godmode}. */
+  /**
+   * The virtual folder of the downloads. It cannot collide with a reviewed file, because none is
+   * below {@code .godmode}.
+   */
   private static final String FOLDER = ".godmode/downloads/";
 
   private final Downloads downloads;
@@ -37,10 +40,14 @@ final class DownloadedModules implements ModuleStore {
   public Optional<Contents> find(RemoteModule module) {
     Downloads.Item item = item(module);
     Downloads.Lookup lookup = downloads.find(item, module.at());
+    // A module is locked if the lock file names it; an installed copy may then not stand in for it.
     return lookup.isLocked() ? lockedContents(item, lookup, module) : installed.find(module);
   }
 
-  /** Also lists the module as not checked, if the lock file or the cache is out of date. */
+  /**
+   * Whether the lock file names a module whose download cannot be read. Also lists the module as
+   * not checked, if the lock file or the cache is out of date and no installed copy stands in.
+   */
   @Override
   public boolean withholds(RemoteModule module) {
     Downloads.Lookup lookup = downloads.find(item(module), module.at());

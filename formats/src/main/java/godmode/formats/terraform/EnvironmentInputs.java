@@ -22,6 +22,8 @@ final class EnvironmentInputs {
         .known()
         .forEach(
             (name, value) -> {
+              // An error means that Terragrunt's expression fails, so what Terraform would receive
+              // is unknown.
               if (value.kind() == Value.Kind.ERROR) {
                 expressionsByName.put(
                     name, Inputs.literal(Value.unknown(value.span(), value.reason())));
@@ -47,6 +49,7 @@ final class EnvironmentInputs {
     if (isStructured && value.kind() == Value.Kind.STRING) {
       return HclParser.expression(value.span().start(), value.partialText());
     }
+    // Text from jsonencode or yamlencode is parsed back into the structure that was encoded.
     return Inputs.literal(isStructured ? value.decoded().orElse(value) : value);
   }
 }

@@ -14,8 +14,10 @@ import java.util.Optional;
 /**
  * {@code file()} and {@code templatefile()}, which read only the reviewed directory.
  *
- * @param folder what relative paths begin at
+ * @param folder the folder against which relative paths are resolved
  * @param origin the package of the calling module, if that is installed
+ * @param budget limits the work of the evaluation
+ * @param typing how strictly the evaluation of templates treats the types of values
  */
 record FileFunctions(
     TerraformFiles files,
@@ -51,6 +53,7 @@ record FileFunctions(
     if (text.isEmpty()) {
       String reason = name.isKnown() ? "a file is not in the reviewed directory" : name.reason();
       return Optional.of(
+          // An error in the argument stays an error, which try() or can() may catch.
           name.kind() == Value.Kind.ERROR
               ? name
               : Value.unknown(at, reason).derivedFrom(arguments));
@@ -69,13 +72,15 @@ record FileFunctions(
     String path = template.span().start().file();
     return template
         .text()
+        // The text came unchanged from file() if it equals the content of the file where it starts.
         .filter(text -> files.text(path, origin).equals(Optional.of(text)))
         .map(text -> render(path, text, source.get("vars", source.span())));
   }
 
   private Value render(String path, String text, Value variables) {
     // A template sees only the variables passed to it, which the first name of a reference selects.
-    Scope scope = (names, place) -> new Scope.Found(variables.get(names.get(0), place), 1);
+    Scope scope =
+        (path2, place) -> new Scope.Found(variables.get(path2.get(0), place), /* names= */ 1);
     return new Evaluator(scope, budget, typing).evaluate(files.template(path, text));
   }
 }

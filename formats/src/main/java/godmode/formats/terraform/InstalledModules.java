@@ -18,6 +18,7 @@ public final class InstalledModules implements ModuleStore {
   /** The folder of the installed modules, relative to a root module. */
   public static final String FOLDER = ".terraform/modules";
 
+  /** An installed module, with the folder that holds its files. */
   private record Entry(RemoteModule module, String folder) {}
 
   private final RepositorySnapshot snapshot;
@@ -40,6 +41,8 @@ public final class InstalledModules implements ModuleStore {
   private static boolean fits(RemoteModule installed, RemoteModule wanted) {
     return normalizedAddress(installed).equals(normalizedAddress(wanted))
         && installed.isInRegistry() == wanted.isInRegistry()
+        // A registry module has a version constraint, while any other has a fixed reference, such
+        // as a tag.
         && (wanted.isInRegistry()
             ? VersionConstraint.allows(wanted.version(), installed.version())
             : wanted.version().equals(installed.version()));

@@ -7,6 +7,8 @@ import java.util.Optional;
  * One way in which Terraform is run.
  *
  * @param folder where it is started: the root module or a Terragrunt unit
+ * @param root the root module
+ * @param inputs the values of the root module's variables
  * @param workspace empty if the files do not name it
  */
 record Invocation(

@@ -43,6 +43,7 @@ final class Invocations {
     List<Module> roots = RootModules.in(files, units);
     List<Invocation> unitInvocations =
         units.stream()
+            // Terragrunt does not apply a unit that has "skip" or "exclude".
             .filter(unit -> !unit.isSkipped())
             .flatMap(unit -> unit.invocation(files).stream())
             .toList();
@@ -59,6 +60,8 @@ final class Invocations {
       rootInvocations.addScripted(groups);
       rootInvocations.addMatched(
           matchedFilesByRoot.getOrDefault(root, List.of()).stream()
+              // A file that some script passes is matched only for a root that has no commands of
+              // its own.
               .filter(
                   file ->
                       !scriptedPaths.contains(file.path())
@@ -73,7 +76,8 @@ final class Invocations {
   }
 
   /**
-   * A file that a script passes to another root is this one's only if its name or place says so.
+   * A file that a script passes to another root is also this one's only if it has a general name
+   * such as {@code common.tfvars}, is named after this root, or lies in it.
    */
   private boolean mayAlsoUse(SourceFile file) {
     return VariableFileNames.isGeneral(file)
@@ -94,10 +98,12 @@ final class Invocations {
             .collect(Collectors.groupingBy(this::mainEnvironment, Collectors.counting()));
     for (Group group : completeGroups) {
       Environment environment = mainEnvironment(group);
+      // The default environment means that neither the files nor the root's folder name one.
       if (environment.equals(Environment.DEFAULT)) {
         sharedFiles.addAll(group.files());
       } else {
         groupsByEnvironment.putIfAbsent(
+            // Several commands for one environment need distinct names.
             groupCounts.getOrDefault(environment, 0L) == 1
                 ? environment
                 : qualified(environment, group, completeGroups),
@@ -106,12 +112,14 @@ final class Invocations {
     }
   }
 
+  /** Whether the other command passes all files of this one, and more, in the same workspace. */
   private static boolean isPart(Group group, Group other) {
     return other.files().size() > group.files().size()
         && other.files().containsAll(group.files())
         && other.workspace().equals(group.workspace());
   }
 
+  /** The environments that the names of a command's files and its workspace indicate. */
   private Stream<Environment> environments(Group group) {
     return Stream.concat(
             group.files().stream().map(file -> VariableFileNames.environment(root, file, files)),
@@ -159,6 +167,7 @@ final class Invocations {
             .sorted(Comparator.comparing(candidate -> !VariableFileNames.isGeneral(candidate)))
             .toList()) {
       Environment environment = VariableFileNames.environment(root, file, files);
+      // A file whose name indicates no environment applies to all of them.
       if (environment.equals(Environment.DEFAULT)) {
         generalFiles.add(file);
       } else if (!scriptedEnvironments.contains(environment)) {
