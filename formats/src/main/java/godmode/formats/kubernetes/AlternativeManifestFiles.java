@@ -31,9 +31,18 @@ final class AlternativeManifestFiles {
   private static final Pattern ARCHIVED_NAME =
       Pattern.compile("(?i)(.*[-_. ])?(old|bak|backup|copy|orig)");
 
+  /**
+   * The environment of each file that is an alternative, by its path. {@code Environment.DEFAULT}
+   * is that of files which name none.
+   */
   private final Map<String, Environment> environments = new TreeMap<>();
 
-  /** Finds the alternatives among files, given the workloads each defines. */
+  /**
+   * Finds the alternatives among files.
+   *
+   * @param workloadsByFile by path, the workloads that each file defines, as {@code
+   *     kind/namespace/name}
+   */
   AlternativeManifestFiles(Map<String, Set<String>> workloadsByFile) {
     Map<String, List<String>> filesByFolder = new TreeMap<>();
     for (String path : workloadsByFile.keySet()) {
@@ -56,6 +65,8 @@ final class AlternativeManifestFiles {
     Map<Set<String>, List<String>> filesByWorkloads = new HashMap<>();
     for (String file : files) {
       Set<String> workloads = workloadsByFile.getOrDefault(file, Set.of());
+      // A file that is already an alternative keeps its environment, and an archived copy is no
+      // variant.
       if (!environments.containsKey(file)
           && !ARCHIVED_NAME.matcher(EnvironmentFromPath.stem(file)).matches()
           && !workloads.isEmpty()
@@ -69,6 +80,8 @@ final class AlternativeManifestFiles {
           .sorted(
               Comparator.comparing(
                       (String file) -> Environment.named(suffix(file, prefix)).isForDevelopment())
+                  // Among names with a common prefix, one that ends in a word such as "default"
+                  // comes first.
                   .thenComparing(
                       file ->
                           !prefix.isEmpty()
@@ -107,6 +120,7 @@ final class AlternativeManifestFiles {
   }
 
   private void assignEnvironments(List<String> files, List<String> alternatives) {
+    // A single file has nothing to be an alternative to.
     if (alternatives.size() < 2) {
       return;
     }

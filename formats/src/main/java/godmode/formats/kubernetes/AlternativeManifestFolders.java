@@ -17,6 +17,10 @@ import java.util.TreeSet;
  */
 final class AlternativeManifestFolders {
 
+  /**
+   * The workloads in and below each folder, as {@code kind/namespace/name}. The root, whose path is
+   * {@code .}, is left out.
+   */
   private final Map<String, Set<String>> workloadsByFolder = new TreeMap<>();
 
   /** Adds what one file defines, to its folder and all folders above. */
@@ -50,6 +54,7 @@ final class AlternativeManifestFolders {
    */
   private Optional<String> suffix(String folder) {
     int nameStart = folder.lastIndexOf('/') + 1;
+    // Tries each separator in the folder's name, from the last, that has text on both sides.
     for (int i = folder.length() - 2; i > nameStart; i--) {
       if ("-_.".indexOf(folder.charAt(i)) >= 0) {
         String mainFolder = folder.substring(0, i);

@@ -30,7 +30,11 @@ final class ApplicationSetGenerators {
       List.of("name", "nameNormalized", "server", "project", "metadata");
 
   private final ApplicationSetTemplates templates;
+
+  /** Gives access to the files of the repository, and receives the problems in them. */
   private final ReferenceResolver references;
+
+  /** Caches the files that match each path pattern. */
   private final Map<String, List<SourceFile>> filesByPattern = new HashMap<>();
 
   ApplicationSetGenerators(ApplicationSetTemplates templates, ReferenceResolver references) {
@@ -42,7 +46,10 @@ final class ApplicationSetGenerators {
     return node.get(path).map(ConfigNode::items).orElse(List.of());
   }
 
-  /** The kind of a generator with its settings. */
+  /**
+   * Returns the kind of a generator, such as {@code git}, with its settings. The only other key
+   * that a generator can have is its selector.
+   */
   static Optional<ConfigNode.Entry> kind(ConfigNode generator) {
     return generator.entries().stream()
         .filter(entry -> !entry.key().equals("selector"))
@@ -54,6 +61,8 @@ final class ApplicationSetGenerators {
    * one more, which lets the caller see that the limit is exceeded.
    */
   List<ConfigNode> parameters(ConfigNode generator) {
+    // A generator of any other kind, such as pullRequest, queries a service, and gives one mapping
+    // without parameters.
     ConfigNode spec = kind(generator).map(ConfigNode.Entry::value).orElse(generator);
     List<ConfigNode> parameterSets =
         switch (kind(generator).map(ConfigNode.Entry::key).orElse("")) {
@@ -92,7 +101,7 @@ final class ApplicationSetGenerators {
 
   private static ConfigNode cluster(SourceLocation location) {
     ConfigNode unknown =
-        ConfigNode.unresolved(location, "", "it depends on the clusters of Argo CD");
+        ConfigNode.unresolved(location, /* written= */ "", "it depends on the clusters of Argo CD");
     return ConfigNode.mapping(
         location,
         CLUSTER_PARAMETERS.stream()
@@ -103,7 +112,7 @@ final class ApplicationSetGenerators {
   private List<ConfigNode> git(ConfigNode spec) {
     List<ConfigNode> parameterSets = new ArrayList<>();
     Map<String, SourceFile> files = new TreeMap<>();
-    paths(spec, "files", false)
+    paths(spec, "files", /* excluded= */ false)
         .flatMap(pattern -> files(pattern).stream())
         .forEach(file -> files.put(file.path(), file));
     for (SourceFile file : files.values()) {
@@ -114,7 +123,7 @@ final class ApplicationSetGenerators {
       }
     }
     List<String> folders =
-        paths(spec, "directories", false)
+        paths(spec, "directories", /* excluded= */ false)
             .flatMap(
                 pattern ->
                     files(pattern + "/**").stream()
@@ -145,7 +154,8 @@ final class ApplicationSetGenerators {
   }
 
   private static boolean isExcluded(ConfigNode spec, String key, String path) {
-    return paths(spec, key, true).anyMatch(pattern -> FilePattern.of(pattern).fits(path));
+    return paths(spec, key, /* excluded= */ true)
+        .anyMatch(pattern -> FilePattern.of(pattern).fits(path));
   }
 
   /** A file holds one mapping, a list of them, or nothing. */
@@ -180,10 +190,11 @@ final class ApplicationSetGenerators {
     texts.forEach(
         (key, text) ->
             entries.add(
-                new ConfigNode.Entry(key, location, ConfigNode.scalar(location, text, true))));
+                new ConfigNode.Entry(
+                    key, location, ConfigNode.scalar(location, text, /* quoted= */ true))));
     List<ConfigNode> segments =
         Stream.of(folder.split("/", -1))
-            .map(text -> ConfigNode.scalar(location, text, true))
+            .map(text -> ConfigNode.scalar(location, text, /* quoted= */ true))
             .toList();
     entries.add(
         new ConfigNode.Entry("segments", location, ConfigNode.sequence(location, segments)));
@@ -229,6 +240,7 @@ final class ApplicationSetGenerators {
                 .orElse(base);
         // Where a key is unknown, so is whether an override applies.
         for (ConfigNode override :
+            // Fewer overrides than results suggests that some results have an unknown key.
             key.isEmpty() || overrides.size() < laterResults.size()
                 ? laterResults
                 : List.<ConfigNode>of()) {
@@ -259,9 +271,14 @@ final class ApplicationSetGenerators {
   private static ConfigNode unknown(ConfigNode node) {
     return node.isMapping()
         ? ConfigTreeCopier.map(node, ApplicationSetGenerators::unknown)
-        : ConfigNode.unresolved(node.place(), "", "it depends on the clusters of Argo CD");
+        : ConfigNode.unresolved(
+            node.place(), /* written= */ "", "it depends on the clusters of Argo CD");
   }
 
+  /**
+   * Returns the values of the parameters by which results are merged; empty if one of them is
+   * unknown.
+   */
   private static Optional<List<String>> mergeKey(ConfigNode parameters, ConfigNode spec) {
     List<Optional<String>> parts =
         items(spec, "mergeKeys").stream()

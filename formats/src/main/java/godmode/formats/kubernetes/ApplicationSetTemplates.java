@@ -44,9 +44,15 @@ final class ApplicationSetTemplates {
   }
 
   ConfigNode fill(ConfigNode node, ConfigNode parameters) {
-    return fill(node, parameters, false);
+    return fill(node, parameters, /* isHelmValue= */ false);
   }
 
+  /**
+   * Fills the expressions in a tree.
+   *
+   * @param isHelmValue whether the node lies below a {@code helm} key. An unknown value is marked
+   *     as unresolved there, and stays as written elsewhere.
+   */
   private ConfigNode fill(ConfigNode node, ConfigNode parameters, boolean isHelmValue) {
     if (node.isMapping()) {
       return ConfigNode.mapping(
@@ -82,7 +88,7 @@ final class ApplicationSetTemplates {
             ConfigTreeCopier.change(
                 value, "values", text -> usesGoTemplates ? yaml(text, parameters) : text),
             parameters,
-            true)
+            /* isHelmValue= */ true)
         : fill(value, parameters, isHelmValue);
   }
 
@@ -94,6 +100,7 @@ final class ApplicationSetTemplates {
   private static ConfigNode placeholders(ConfigNode node, ConfigNode parameters) {
     Matcher placeholder = PLACEHOLDER.matcher(node.written());
     StringBuilder text = new StringBuilder();
+    // The length is bounded, because parameters could make a text grow very large.
     while (text.length() <= ConfigNode.LENGTH_MAX && placeholder.find()) {
       Optional<String> value =
           parameter(parameters, placeholder.group(1)).flatMap(ConfigNode::text);

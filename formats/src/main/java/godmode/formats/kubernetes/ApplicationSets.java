@@ -20,7 +20,9 @@ final class ApplicationSets {
   /**
    * An object that may release a chart.
    *
-   * @param environment the one that its parameters name, if they name one
+   * @param object an Application that was generated, or any other object as it is declared
+   * @param environment the one that its parameters name; {@code Environment.DEFAULT} if they name
+   *     none
    */
   record Generated(KubernetesObject object, Environment environment) {}
 
@@ -57,14 +59,15 @@ final class ApplicationSets {
   }
 
   private static KubernetesObject application(KubernetesObject set, ConfigNode filled) {
-    ConfigNode kind = ConfigNode.scalar(set.at(), "Application", true);
-    ConfigNode apiVersion = ConfigNode.scalar(set.at(), set.apiVersion(), true);
+    ConfigNode kind = ConfigNode.scalar(set.at(), "Application", /* quoted= */ true);
+    ConfigNode apiVersion = ConfigNode.scalar(set.at(), set.apiVersion(), /* quoted= */ true);
     return KubernetesObject.of(
         ConfigTreeCopier.with(
             ConfigTreeCopier.with(filled, "kind", kind), "apiVersion", apiVersion));
   }
 
   private static Environment environment(ConfigNode parameters) {
+    // A Git generator gives the folder as path.path and the file as path.filename.
     Stream<Environment> byPath =
         parameters.text("path.path").stream()
             .map(path -> path + "/" + parameters.text("path.filename").orElse(""))
@@ -82,6 +85,7 @@ final class ApplicationSets {
 
   /** Applications for different clusters do not run together, so each cluster is an environment. */
   private static List<Generated> byCluster(List<Generated> applications) {
+    // A single cluster does not tell the Applications apart.
     if (applications.stream()
             .flatMap(application -> cluster(application.object()).stream())
             .distinct()
@@ -92,6 +96,7 @@ final class ApplicationSets {
     return applications.stream()
         .map(
             application ->
+                // An environment that the parameters name is kept.
                 application.environment().equals(Environment.DEFAULT)
                     ? new Generated(
                         application.object(),
@@ -109,6 +114,7 @@ final class ApplicationSets {
         .or(() -> root.text("spec.destination.server"))
         // Reduces https://user@host:6443/path to its host.
         .map(text -> text.replaceFirst("^\\w+://(.*@)?", "").replaceFirst("[:/].*", ""))
+        // This drops a name that still contains a placeholder.
         .filter(name -> name.matches("[\\w.-]+"));
   }
 }

@@ -35,19 +35,37 @@ import java.util.stream.Stream;
  * Resolves the chart releases that deployment tools declare, each with its own values and the
  * environment that its path or name implies. Local and downloaded charts are rendered; others are
  * identified by name.
+ *
+ * <p>A unit is a set of manifests that are deployed together. {@code Environment.DEFAULT} means
+ * that no environment is named.
  */
 final class ChartReleases implements ReferenceResolver {
   private final RepositorySnapshot snapshot;
   private final HelmCharts charts;
   private final ProblemSink problems;
+
+  /**
+   * The root of each known manifest, by {@code kind/name}, for releases that take values from one.
+   */
   private final Map<String, ConfigNode> objectsByKindAndName = new HashMap<>();
+
+  /** The objects whose releases were resolved, each with its environment. */
   private final Set<String> handledRequests = new HashSet<>();
+
+  /** The folders of the repository's own charts that a release has rendered. */
   private final Set<String> releasedChartFolders = new HashSet<>();
+
+  /** The values files that only seem to be for a chart, without any tool that installs it. */
   private final Set<String> assumedFiles = new HashSet<>();
+
+  /** The paths of the files that releases have read, such as values files. */
   private final Set<String> usedFiles = new HashSet<>();
+
   private final Map<String, Optional<ConfigNode>> valuesByPath = new HashMap<>();
   private final List<RenderedChart> releasedCharts = new ArrayList<>();
   private final IdentityHashMap<RenderedChart, Origin> origins = new IdentityHashMap<>();
+
+  /** Caches the Applications of each ApplicationSet, by its root node. */
   private final IdentityHashMap<ConfigNode, List<ApplicationSets.Generated>> applicationsBySetRoot =
       new IdentityHashMap<>();
 
@@ -55,7 +73,10 @@ final class ChartReleases implements ReferenceResolver {
    * What releases a chart.
    *
    * @param unit the manifests that request it; empty if the file is no manifest, such as a script
-   * @param request identifies the object that asks for it
+   * @param file the path of the file that requests it
+   * @param request identifies the object that asks for it; empty if a script, a Helmfile or a
+   *     kustomization does
+   * @param release the chart with the name and values of the release
    * @param namespace empty if neither the request nor its kustomization names one
    * @param formerEnvironments the environments under which earlier versions of godmode reported the
    *     chart
@@ -111,7 +132,7 @@ final class ChartReleases implements ReferenceResolver {
                       reference,
                       reference.namespace(),
                       formerEnvironments),
-                  false);
+                  /* isAssumed= */ false);
             }
           }
         }
@@ -157,7 +178,7 @@ final class ChartReleases implements ReferenceResolver {
             new Origin(
                 Optional.empty(),
                 request.file(),
-                "",
+                /* request= */ "",
                 request.reference(),
                 namespace,
                 formerEnvironmentsOf(request));
@@ -170,11 +191,11 @@ final class ChartReleases implements ReferenceResolver {
             new Origin(
                 Optional.of(overlay.source()),
                 request.file(),
-                "",
+                /* request= */ "",
                 request.reference(),
                 effectiveNamespace,
                 Set.of(environmentOf(request)));
-        release(overlay.environment(), origin, false);
+        release(overlay.environment(), origin, /* isAssumed= */ false);
       }
     }
     return List.copyOf(releasedCharts.subList(firstNewIndex, releasedCharts.size()));
@@ -214,6 +235,8 @@ final class ChartReleases implements ReferenceResolver {
    */
   private static Set<Environment> formerEnvironmentsOf(ReferencedCharts.Found request) {
     Environment declaredEnvironment = request.reference().environment();
+    // Those versions knew the environment of a plain Helmfile's remote chart, and in other files
+    // only one for development.
     boolean wasKnown =
         request.file().contains("helmfile")
             ? !request.file().endsWith(".gotmpl") && request.reference().folder().isEmpty()
@@ -245,6 +268,7 @@ final class ChartReleases implements ReferenceResolver {
     Optional<RenderedChart> localChart =
         reference
             .folder()
+            // A URL names no folder of this repository.
             .filter(folder -> !folder.contains("://"))
             .flatMap(folder -> localFolder(folder, file))
             .flatMap(folder -> renderLocal(folder, reference, environment));
@@ -256,10 +280,14 @@ final class ChartReleases implements ReferenceResolver {
       return Optional.empty();
     }
     ChartName name = reference.chart().get();
+    // The generic app-template chart needs no templates, because its values describe the objects
+    // directly.
     if (AppTemplateChartExpander.matches(name)) {
       List<ConfigNode> objects = AppTemplateChartExpander.objects(reference);
       return Optional.of(new RenderedChart(file, environment, objects, List.of()));
     }
+    // The chart is not among the repository's folders, so at first only its name and values are
+    // known.
     ExternalChart externalChart =
         new ExternalChart(
             file,
@@ -299,6 +327,7 @@ final class ChartReleases implements ReferenceResolver {
    */
   private boolean isComputed(ChartReference reference, String file) {
     String name = reference.chart().map(ChartName::name).orElse("");
+    // A plain name is usable, unless it starts with a dot like a relative path.
     if (name.matches("[\\w.-]+")) {
       return name.startsWith("."); // a folder that is not there
     }
@@ -338,7 +367,7 @@ final class ChartReleases implements ReferenceResolver {
         orByValues(environment, reference),
         values,
         new ReleaseName(reference.release(), reference.namespace()),
-        values.size() < reference.values().size());
+        /* lacksValues= */ values.size() < reference.values().size());
   }
 
   /** Whether some release names the chart in a folder, also one that is switched off. */

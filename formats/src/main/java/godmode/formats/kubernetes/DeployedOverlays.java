@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides which kustomizations are deployed, and to which environment.
+ * Decides which kustomizations are deployed, and to which environment. {@code Environment.DEFAULT}
+ * means that a path names none.
  *
  * <p>A base is deployed through its overlays. It counts on its own if GitOps applies it, or if no
  * overlay is a deployment stage; the overlays are then variants of it. Overlays of one environment
@@ -56,7 +57,10 @@ final class DeployedOverlays {
   }
 
   private final Kustomizations kustomizations;
+
+  /** The overlays that are built on each base, directly or not, by the folder of the base. */
   private final Map<String, List<Overlay>> overlaysByBase = new HashMap<>();
+
   private final Map<String, Overlay> deployedByFolder = new TreeMap<>();
 
   /**
@@ -82,6 +86,7 @@ final class DeployedOverlays {
     Set<String> placed = new HashSet<>();
     for (KubernetesObject object : objects) {
       // Unrelated applications often have the same job, such as a migration.
+      // A HelmRelease counts too, because it installs the workloads of a chart.
       if ((object.mayRun() && !object.kind().equals("Job"))
           || object.kind().equals("HelmRelease")) {
         String name = object.kind() + "/" + object.name();
@@ -136,6 +141,11 @@ final class DeployedOverlays {
         .filter(it -> deployedByFolder.containsKey(it.output.folder()));
   }
 
+  /**
+   * Whether a kustomization is deployed only through those that are built on it. That is so if
+   * GitOps does not apply it, and one of them is applied, takes its place in the same environment,
+   * or is a deployment stage.
+   */
   private boolean isOnlyBase(Overlay overlay) {
     return !overlay.isApplied
         && overlaysByBase.getOrDefault(overlay.output.folder(), List.of()).stream()
@@ -152,6 +162,7 @@ final class DeployedOverlays {
    */
   private KubernetesObjects unit(Overlay overlay) {
     String folder = overlay.output.folder().isEmpty() ? "." : overlay.output.folder();
+    // A general name such as "manifests" says nothing about the variant.
     boolean hasDistinctiveName =
         !overlay.name().isEmpty() && !DeployablePathFilter.isManifestFolder(overlay.name());
     if (!hasDistinctiveName || siblings(overlay).findAny().isEmpty()) {
@@ -167,6 +178,8 @@ final class DeployedOverlays {
       return objects.in(overlay.environment);
     }
     // Otherwise both names are joined, as in prod-eu.
+    // The folder's name suffices if there is no other name, if it repeats that name, or if it names
+    // a stage itself.
     boolean isFolderNameEnough =
         overlay.environment.equals(Environment.DEFAULT)
             || folderEnvironment.name().contains(overlay.environment.name())
@@ -182,6 +195,7 @@ final class DeployedOverlays {
     return overlay.output.bases().stream()
         .flatMap(this::overlaysOf)
         .filter(it -> !it.output.folder().equals(overlay.output.folder()))
+        // An overlay that is built on this one extends it and is no sibling.
         .filter(it -> !it.output.bases().contains(overlay.output.folder()))
         .filter(it -> it.environment.equals(overlay.environment));
   }
@@ -193,6 +207,8 @@ final class DeployedOverlays {
     long collisions = overlay.placed.stream().filter(other.placed::contains).count();
     // They are apart if fewer than half of the workloads have the same name and namespace.
     boolean areApart = 2 * collisions < Math.min(overlay.placed.size(), other.placed.size());
+    // They run together if GitOps applies both, if they are the same variant of different
+    // applications, or if their paths name the same environment.
     boolean runTogether =
         (overlay.isApplied && other.isApplied)
             || overlay.name().equals(other.name())
@@ -217,6 +233,8 @@ final class DeployedOverlays {
       // A base that is included twice under two prefixes yields two objects.
       boolean isRepeated = countsByIdentity.getOrDefault(original.identity(), 1) > 1;
       KubernetesObject object = isRepeated ? original.renamed() : original;
+      // An object without an apiVersion, or a fragment such as a workload without containers, is a
+      // patch and deploys nothing.
       if (!object.apiVersion().isEmpty()
           && !PatchFragments.isPartial(object)
           && addedIdentities.add(object.identity())) {

@@ -31,15 +31,17 @@ public record Destination(
   }
 
   /**
-   * A Flux Kustomization, an Application, a HelmRelease or the like.
+   * A request to apply manifests or a chart.
    *
-   * @param set the ApplicationSet that generates it
+   * @param object a Flux Kustomization, an Application, a HelmRelease or the like
+   * @param set the ApplicationSet that generates the object; empty if it is declared directly
    */
   public record Request(KubernetesObject object, Optional<KubernetesObject> set) {}
 
   /**
    * A tool that applies a unit, directly or through the unit that releases it.
    *
+   * @param tool its name, {@code Flux} or {@code Argo CD}
    * @param path the folder or file that the tool is given
    * @param cluster tells clusters apart; empty for the one that the tool itself runs in
    */

@@ -39,11 +39,20 @@ final class Destinations {
   /** A unit, with what it deploys and what has reached it so far. */
   private static final class Node {
     private final KubernetesObjects objects;
+
+    /** What releases the unit if it is a chart; empty for manifests and kustomizations. */
     private final Optional<ChartReleases.Origin> origin;
+
     private final List<Edge> edges = new ArrayList<>();
     private final Map<String, Destination.Applier> appliersByCluster = new TreeMap<>();
+
+    /** The namespaces that its applications set for it; an empty name if one sets none. */
     private final Set<String> namespaces = new TreeSet<>();
+
+    /** The objects that make a controller deploy it. */
     private final List<Destination.Request> requests = new ArrayList<>();
+
+    /** The Applications that its ApplicationSets generate. */
     private final List<KubernetesObject> generated = new ArrayList<>();
 
     /** Whether another unit deploys this one. */
@@ -71,8 +80,13 @@ final class Destinations {
   private record Edge(Node target, Optional<GitOpsApplication> application, String path) {}
 
   private final List<Node> nodes = new ArrayList<>();
+
+  /** The units that are no released charts, by their folder or file. */
   private final NavigableMap<String, List<Node>> nodesByPath = new TreeMap<>();
+
   private final Set<String> kustomizationFolders = new HashSet<>();
+
+  /** The folders that Argo CD or Flux is told to apply. */
   private final Set<String> appliedFolders = new HashSet<>();
 
   Destinations(
@@ -133,6 +147,7 @@ final class Destinations {
           chart.origin.map(it -> applicationsByRequest.get(it.request()));
       node.edges.add(new Edge(chart, releasingApplication, chart.objects.unit()));
     }
+    // A unit that applies itself, as Flux's bootstrap folder does, is still a starting point.
     node.edges.forEach(edge -> edge.target.isTarget |= edge.target != node);
   }
 
@@ -173,6 +188,7 @@ final class Destinations {
           .subMap(folder + "/", folder + "0") // "0" follows "/".
           .forEach(
               (path, nodesBelow) -> {
+                // A unit below a nested kustomization is left to that kustomization.
                 if (kustomizationAbove(path)
                     .filter(it -> it.length() > folder.length())
                     .isEmpty()) {
@@ -234,6 +250,7 @@ final class Destinations {
         nodesByPath.getOrDefault(build.objects.unit(), List.of()).stream()
             .map(it -> it.objects.environment())
             .toList();
+    // A chart is built for one release only, and an unnamed cluster selects no build.
     return build.origin.isEmpty()
         && !cluster.isEmpty()
         // The build for a cluster is the one that is named after it, or else the default one.
@@ -274,6 +291,7 @@ final class Destinations {
                       origin.namespace().isEmpty()
                           ? origin.unit().map(namespacesByUnit::get).orElse("")
                           : origin.namespace())
+              // Manifests take the namespace that their applications set, if those agree.
               .orElse(node.namespaces.size() == 1 ? node.namespaces.iterator().next() : "");
       namespacesByUnit.put(node.objects.source(), namespace);
       if (isLeftOut(node)) {
@@ -287,6 +305,8 @@ final class Destinations {
                     node.origin.map(ChartReleases.Origin::release),
                     node.requests,
                     node.generated));
+        // A unit whose path names no environment may still lie in the copy for a stage, such as
+        // clusters/staging-eu.
         boolean isUnnamed = objects.environment().equals(Environment.DEFAULT);
         units.add(isUnnamed ? stages.stage(node.path()).map(objects::in).orElse(objects) : objects);
       }
@@ -299,6 +319,8 @@ final class Destinations {
    * deployment.
    */
   private boolean isLeftOut(Node node) {
+    // It is not applied, is no chart, deploys nothing, installs no external chart, and is no
+    // kustomization itself.
     return node.appliersByCluster.isEmpty()
         && node.origin.isEmpty()
         && node.edges.isEmpty()

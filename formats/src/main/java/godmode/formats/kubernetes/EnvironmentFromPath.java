@@ -35,6 +35,7 @@ public final class EnvironmentFromPath {
   public static Environment environment(String path) {
     String[] segments = path.toLowerCase(Locale.ROOT).split("/", -1);
     Environment environment = Environment.DEFAULT;
+    // The outermost folder that names an environment decides. DEFAULT means that none is found yet.
     for (int i = 0; i + 1 < segments.length && environment.equals(Environment.DEFAULT); i++) {
       // Below a folder such as "overlays", any name is an environment.
       if (i > 0 && DeployablePathFilter.holdsEnvironments(segments[i - 1])) {

@@ -51,8 +51,15 @@ final class FluxKustomizations {
 
   private final Kustomizations kustomizations;
   private final ProblemSink problems;
+
+  /**
+   * The ConfigMaps and Secrets from which Kustomizations may take variables, by {@code kind/name}.
+   */
   private final Map<String, List<KubernetesObject>> variableSourcesByKindAndName = new HashMap<>();
+
+  /** Caches the builds by their folder, their Kustomization and its edits. */
   private final Map<String, KustomizeOutput> cachedOutputs = new HashMap<>();
+
   private final List<Build> builds = new ArrayList<>();
 
   /** The folders, and their bases, that Flux builds with changes. */
@@ -61,7 +68,10 @@ final class FluxKustomizations {
   /** The folders that Flux builds without changes. */
   private final Set<String> unchangedFolders = new HashSet<>();
 
+  /** The manifests whose objects Flux deploys with changes. */
   private final Set<String> replacedFiles = new HashSet<>();
+
+  /** The number of Kustomizations that were taken up so far; see {@link #BUILDS_MAX}. */
   private int appliedCount;
 
   /**
@@ -70,6 +80,8 @@ final class FluxKustomizations {
    * @param flux the Flux Kustomization
    * @param folder the folder that it builds
    * @param cluster the folder of the Kustomization that the chain starts from
+   * @param environment the one that the paths name; {@code Environment.DEFAULT} if they name none
+   * @param objects what it deploys, after patches and variables
    */
   private record Build(
       KubernetesObject flux,
@@ -107,6 +119,8 @@ final class FluxKustomizations {
             output(flux).stream()
                 .flatMap(output -> output.objects().stream())
                 .map(object -> object.root().place())
+                // A Kustomization that deploys itself, as the one of the bootstrap does, is still a
+                // starting point.
                 .filter(child -> !child.equals(place))
                 .forEach(deployedLocations::add));
     fluxObjectsByLocation.forEach(
@@ -187,7 +201,7 @@ final class FluxKustomizations {
         new FluxVariables(spec(flux), (kind, name) -> variableSource(kind, name, flux, cluster));
     List<KustomizedObject> substituted = new ArrayList<>();
     for (KustomizedObject object : output.objects()) {
-      ConfigNode name = ConfigNode.scalar(flux.at(), object.deployedName(), true);
+      ConfigNode name = ConfigNode.scalar(flux.at(), object.deployedName(), /* quoted= */ true);
       substituted.add(
           new KustomizedObject(
               variables.substitute(object.root()), variables.substitute(name).written()));
@@ -258,6 +272,7 @@ final class FluxKustomizations {
       for (Build build : contentsDiffer ? sameTargetBuilds : sameTargetBuilds.subList(0, 1)) {
         String cluster = RepositoryPath.name(build.cluster());
         Environment environment =
+            // A cluster at the root of the repository has no name to give.
             contentsDiffer && !cluster.isEmpty() ? Environment.named(cluster) : build.environment();
         units.add(new KubernetesObjects(build.folder(), environment, build.objects()));
       }

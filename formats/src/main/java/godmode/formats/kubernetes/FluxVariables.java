@@ -28,6 +28,9 @@ final class FluxVariables {
   /** The values by variable name. An encrypted or secret value is unresolved. */
   private final Map<String, ConfigNode> values = new HashMap<>();
 
+  /**
+   * Whether any variable or source of variables is declared. Otherwise Flux substitutes nothing.
+   */
   private final boolean hasVariables;
 
   /** Whether every source was found, so that a variable that none of them sets has its default. */
@@ -60,6 +63,7 @@ final class FluxVariables {
     for (String field : List.of("data", "stringData")) {
       for (ConfigNode.Entry entry : source.at(field).map(ConfigNode::entries).orElse(List.of())) {
         // Only numbers and switches leave a Secret, because a report may quote the result.
+        // The values under "data" are encoded in Base64, so none of them is usable as written.
         boolean isHidden =
             isSecret
                 && (field.equals("data")
@@ -71,6 +75,7 @@ final class FluxVariables {
 
   private void add(String name, ConfigNode value) {
     // SOPS writes encrypted values as ENC[...].
+    // A value is also hidden if its name or its form shows that it is a secret.
     boolean isHidden =
         value.written().startsWith("ENC[")
             || Secrets.redact(name, value.written()).equals(Secrets.MASK);
@@ -101,10 +106,11 @@ final class FluxVariables {
     if (variable.matches() && variable.group(1).isEmpty()) {
       // Point at the definition, because that is the line to change.
       return value(variable, node.place())
-          .map(value -> ConfigNode.scalar(value.place(), value.written(), false))
+          .map(value -> ConfigNode.scalar(value.place(), value.written(), /* quoted= */ false))
           .orElseGet(() -> unknown(node, variable.group(2)));
     }
     StringBuilder text = new StringBuilder();
+    // The length is bounded, because variables could make a text grow very large.
     for (variable.reset(); text.length() <= ConfigNode.LENGTH_MAX && variable.find(); ) {
       String replacement =
           variable.group(1).isEmpty()
@@ -124,7 +130,7 @@ final class FluxVariables {
         ? allSourcesFound
         : value.isScalar() && value.written().isEmpty() && ":".equals(variable.group(3))) {
       return hasDefault
-          ? Optional.of(ConfigNode.scalar(location, variable.group(4), false))
+          ? Optional.of(ConfigNode.scalar(location, variable.group(4), /* quoted= */ false))
           : Optional.empty();
     }
     return Optional.ofNullable(value).filter(ConfigNode::isScalar);

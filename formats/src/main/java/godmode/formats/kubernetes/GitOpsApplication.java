@@ -12,6 +12,7 @@ import java.util.Set;
  * An Argo CD Application or a Flux Kustomization.
  *
  * @param tool {@code Flux} or {@code Argo CD}
+ * @param object the manifest that declares it
  * @param folders the folders that it applies, if they are in the reviewed directory
  * @param isRecursive whether subfolders are applied, too
  * @param namespace the namespace for objects that name none; empty if it sets none
@@ -56,8 +57,9 @@ record GitOpsApplication(
               FLUX,
               object,
               folder(root.text("spec.path").orElse(""), kustomizations).stream().toList(),
-              true,
+              /* isRecursive= */ true,
               literalName(root.text("spec.targetNamespace")).orElse(""),
+              // The Secret with the kubeconfig of a remote cluster stands for that cluster.
               literalName(root.text("spec.kubeConfig.secretRef.name"))));
     }
     if (!object.kind().equals("Application") || !object.group().equals("argoproj.io")) {
