@@ -22,21 +22,30 @@ final class CodeLiterals {
       Set.of("file", "readfilesync", "readfile", "open", "read_text", "fileasset");
 
   private final CodeTokens tokens;
+
+  /** The index of the next unread token. */
   private int tokenIndex;
+
+  /** How many values enclose the one being read. */
   private int depth;
 
   private CodeLiterals(CodeTokens tokens) {
     this.tokens = tokens;
   }
 
-  /** The value that begins at an opening bracket. */
+  /**
+   * The value that begins at an opening bracket.
+   *
+   * @param file the path of the file
+   * @param start the offset of the bracket in the text
+   */
   static ConfigNode at(String file, String text, int start) {
     return new CodeLiterals(CodeTokens.of(file, text, start)).value();
   }
 
   /** The arguments that begin at a parenthesis: by number and name, with the fields of the last. */
-  static ConfigNode arguments(String file, String text, int parenthesis) {
-    CodeLiterals parser = new CodeLiterals(CodeTokens.of(file, text, parenthesis));
+  static ConfigNode arguments(String file, String text, int parenthesisOffset) {
+    CodeLiterals parser = new CodeLiterals(CodeTokens.of(file, text, parenthesisOffset));
     SourceLocation at = parser.place();
     parser.tokenIndex++;
     return flat(ConfigNode.mapping(at, parser.entries(")")));
@@ -71,7 +80,8 @@ final class CodeLiterals {
     }
     ConfigNode first = operand();
     depth--;
-    // If an operator or anything else follows, the operand is only a part of a computed expression.
+    // A value ends at a line break ("breaks"), a separator or a closing bracket. If an operator or
+    // anything else follows, the operand is only a part of a computed expression.
     boolean isValueComplete = peek().breaks() || peek().kind() == Kind.END || endsValue(peek());
     return isValueComplete ? first : skipped(at);
   }
@@ -101,7 +111,7 @@ final class CodeLiterals {
     SourceLocation at = place();
     tokenIndex++;
     if (token.kind() == Kind.TEXT) {
-      return withBuilderCalls(ConfigNode.scalar(at, token.text(), true));
+      return withBuilderCalls(ConfigNode.scalar(at, token.text(), /* quoted= */ true));
     }
     if (token.kind() == Kind.WORD) {
       return word(token, at);
@@ -115,6 +125,7 @@ final class CodeLiterals {
       }
       case "(" -> {
         List<ConfigNode.Entry> inside = entries(")");
+        // One value in parentheses is that value; several are a tuple or named arguments.
         return inside.size() == 1 ? inside.get(0).value() : ConfigNode.mapping(at, inside);
       }
       case "&", "*", "|" -> {
@@ -132,22 +143,26 @@ final class CodeLiterals {
     if (word.text().equals("new") && peek().kind() == Kind.WORD) {
       return operand();
     }
+    // Type arguments, as in List<String>, are skipped. Here and below, a bracket on a new line
+    // ("breaks") does not belong to the word.
     if (peek().is("<") && !peek().breaks()) {
       while (peek().kind() != Kind.END && !peek().is(">")) {
-        tokenIndex++; // the type of a collection
+        tokenIndex++;
       }
       tokenIndex++;
     }
+    // Go writes a key type in brackets, as in map[string]any.
     while (peek().is("[")
         && tokens.get(tokenIndex + 1).kind() == Kind.WORD
         && tokens.get(tokenIndex + 2).is("]")
         && !peek().breaks()) {
-      tokenIndex += 3; // map[string]any
+      tokenIndex += 3;
     }
     if (peek().is("(") && !peek().breaks()) {
       tokenIndex++;
       return withBuilderCalls(call(word.text(), ConfigNode.mapping(at, entries(")"))));
     }
+    // A type name before braces starts a struct or an object initializer.
     if (peek().is("{") && !peek().breaks()) {
       tokenIndex++;
       return ConfigNode.mapping(at, entries("}"));
@@ -155,7 +170,8 @@ final class CodeLiterals {
     // None and nil are the null of Python and Go.
     boolean isConstant = word.text().matches("[-\\d.]+|(?i)true|false|null|none|nil");
     return isConstant
-        ? ConfigNode.scalar(at, word.text().replaceFirst("(?i)^(none|nil)$", "null"), false)
+        ? ConfigNode.scalar(
+            at, word.text().replaceFirst("(?i)^(none|nil)$", "null"), /* quoted= */ false)
         : ConfigNode.unresolved(at, word.text(), word.text() + " has no value there");
   }
 
@@ -165,6 +181,7 @@ final class CodeLiterals {
     Optional<ConfigNode> firstArgument = arguments.at("0");
     if (FILE_READING_FUNCTIONS.contains(functionName.toLowerCase(Locale.ROOT))
         && firstArgument.filter(ConfigNode::isScalar).isPresent()) {
+      // The tag tells later steps that the text is the name of a file to read.
       return firstArgument.get().withTag(ValueLayers.FILE);
     }
     // Java's Map.of takes keys and values in turns.
@@ -194,11 +211,13 @@ final class CodeLiterals {
       Token name = peek();
       SourceLocation at = place();
       tokenIndex++;
+      // Without a parenthesis, this is a field access, whose value is unknown.
       if (!peek().is("(")) {
         return ConfigNode.unresolved(at, "", "it is computed by code");
       }
       tokenIndex++;
       ConfigNode arguments = ConfigNode.mapping(at, entries(")"));
+      // A call without arguments, such as build(), sets no field, and a text has no fields.
       if (built.isMapping() && !arguments.entries().isEmpty()) {
         List<ConfigNode.Entry> fields = new ArrayList<>(built.entries());
         fields.add(new ConfigNode.Entry(name.text(), at, call(name.text(), arguments)));
@@ -260,7 +279,10 @@ final class CodeLiterals {
     entries.add(new ConfigNode.Entry(topKey, at, topValue));
   }
 
-  /** Two paths into one mapping are that mapping. */
+  /**
+   * Merges two mappings that dotted keys, such as {@code auth.user} and {@code auth.password},
+   * created under one key.
+   */
   private static ConfigNode merged(ConfigNode first, ConfigNode second) {
     List<ConfigNode.Entry> entries = new ArrayList<>(first.entries());
     for (ConfigNode.Entry entry : second.entries()) {

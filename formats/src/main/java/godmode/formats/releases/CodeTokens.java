@@ -9,7 +9,8 @@ import java.util.List;
  * punctuation. One tokenizer covers the quote and comment styles of all of them.
  */
 final class CodeTokens {
-  /** Which kind of token. */
+
+  /** A quoted string, a name or number, a punctuation mark, or the end of the input. */
   enum Kind {
     TEXT,
     WORD,
@@ -32,7 +33,9 @@ final class CodeTokens {
 
   private static final int TOKENS_MAX = 20_000;
 
+  /** The path of the file. */
   private final String file;
+
   private final String text;
   private final List<Token> tokens = new ArrayList<>();
   private int position;
@@ -63,7 +66,9 @@ final class CodeTokens {
   }
 
   Token get(int index) {
-    return index < tokens.size() ? tokens.get(index) : new Token(Kind.END, "", text.length(), true);
+    return index < tokens.size()
+        ? tokens.get(index)
+        : new Token(Kind.END, "", text.length(), /* breaks= */ true);
   }
 
   SourceLocation place(int offset) {
@@ -82,7 +87,7 @@ final class CodeTokens {
     hasSkippedLineBreak = false;
     skipBlanks();
     if (position >= text.length()) {
-      return new Token(Kind.END, "", position, true);
+      return new Token(Kind.END, "", position, /* breaks= */ true);
     }
     char c = text.charAt(position);
     int start = position;
@@ -112,6 +117,10 @@ final class CodeTokens {
     return new Token(Kind.SIGN, text.substring(start, position), start, hasSkippedLineBreak);
   }
 
+  /**
+   * Whether a character continues a word. Dots and dashes keep {@code pulumi.String} and {@code
+   * 1.2-rc} in one token.
+   */
   private static boolean isWord(char c) {
     return Character.isLetterOrDigit(c) || c == '_' || c == '$' || c == '.' || c == '-';
   }
@@ -140,6 +149,7 @@ final class CodeTokens {
     int start = position + quote.length();
     int end = start;
     while (end < text.length() && !text.startsWith(quote, end)) {
+      // Only in a string with one-character quotes does a backslash escape the next character.
       end += text.charAt(end) == '\\' && quote.length() == 1 ? 2 : 1;
     }
     end = Math.min(end, text.length());

@@ -87,7 +87,9 @@ final class HelmCommands {
           "--rollback-on-failure",
           "--server-side");
 
+  /** The path of the file that contains the commands. */
   private final String file;
+
   private final ReferenceResolver references;
   private final Map<String, String> addressesByAlias = new HashMap<>();
 
@@ -119,6 +121,8 @@ final class HelmCommands {
     List<ChartReference> charts = new ArrayList<>();
     for (MatchResult match : matches) {
       Command command = script.read(match.start(2), match.end(2), SWITCHES);
+      // Only a command that changes a cluster installs: not "helm template", a dry run or a
+      // comment.
       boolean installs =
           deploys
               && !match.group(1).equals("template")
@@ -138,6 +142,7 @@ final class HelmCommands {
     SourceLocation at = command.arguments().get(positionalArguments.size() - 1).at();
     // Without a name, Helm generates one.
     String chartArgument = positionalArguments.get(Math.min(1, positionalArguments.size() - 1));
+    // A release name with an unresolved variable counts as unknown.
     String release =
         positionalArguments.size() > 1 && !positionalArguments.get(0).contains("$")
             ? positionalArguments.get(0)
@@ -146,15 +151,17 @@ final class HelmCommands {
     Optional<ChartName> chart =
         vendored(chartArgument, vendored)
             .or(() -> named(chartArgument, repositoryAddress, command.literal("--version")));
-    Optional<String> folder = folder(chartArgument);
+    Optional<String> localChartFolder = folder(chartArgument);
     String namespace = command.literal("-n", "--namespace").orElse("");
-    if (folder.isEmpty()) {
+    // A chart from elsewhere counts even if the command does not install it. Its values paths are
+    // taken as written (no variant), so it names no environment.
+    if (localChartFolder.isEmpty()) {
       return chart.stream()
           .map(
               name ->
                   new ChartReference(
                       Optional.of(name),
-                      folder,
+                      localChartFolder,
                       release,
                       namespace,
                       values(command, ""),
@@ -163,6 +170,8 @@ final class HelmCommands {
           .toList();
     }
     List<ChartReference> releases = new ArrayList<>();
+    // A variant is the value of the variable in values-$STAGE.yaml. Each gives the release of one
+    // environment.
     for (String variant : installs ? variants(command) : List.<String>of()) {
       List<ConfigNode> values = values(command, variant);
       // Without all its values, a release would say less than the values files beside the chart.
@@ -170,7 +179,7 @@ final class HelmCommands {
         releases.add(
             new ChartReference(
                 Optional.empty(),
-                folder,
+                localChartFolder,
                 release,
                 namespace,
                 values,
@@ -230,7 +239,7 @@ final class HelmCommands {
     }
     for (String setter : SETTERS) {
       for (Word option : command.options(setter)) {
-        values.set(ConfigNode.scalar(option.at(), option.value(), false));
+        values.set(ConfigNode.scalar(option.at(), option.value(), /* quoted= */ false));
       }
     }
     return values.strongestFirst();
@@ -242,6 +251,11 @@ final class HelmCommands {
         .or(() -> Optional.ofNullable(vendored.get(chartArgument.replaceFirst("^\\./", ""))));
   }
 
+  /**
+   * The remote chart that an argument names; empty for a local path or an unresolved variable.
+   *
+   * @param address the value of {@code --repo}
+   */
   private Optional<ChartName> named(
       String chartArgument, Optional<String> address, Optional<String> version) {
     // Matches bitnami/redis and oci://host/charts/redis. A bare name needs --repo.

@@ -22,7 +22,7 @@ final class HelmSetPaths {
         trees.add(
             tree(
                 assignment.substring(0, equalsIndex).strip(),
-                ConfigNode.scalar(text.place(), value, false)));
+                ConfigNode.scalar(text.place(), value, /* quoted= */ false)));
       }
     }
     return trees;
@@ -37,6 +37,7 @@ final class HelmSetPaths {
     for (int i = keys.length - 1; i >= 0; i--) {
       String key = keys[i].replace("\\.", ".");
       int bracketIndex = key.indexOf('[');
+      // An index, as in hosts[0], makes a list of one item; its number is ignored.
       if (bracketIndex > 0) {
         tree = ConfigNode.sequence(at, List.of(tree));
         key = key.substring(0, bracketIndex);
@@ -46,7 +47,10 @@ final class HelmSetPaths {
     return tree;
   }
 
-  /** An assignment in parts: {@code {name: a.b, value: c}}. */
+  /**
+   * Converts an assignment that is written as an object, such as {@code {name: a.b, value: c}}.
+   * Tools differ in the names of the two keys.
+   */
   static Optional<ConfigNode> ofParts(ConfigNode assignment) {
     Optional<String> path =
         assignment.text("name").or(() -> assignment.text("key")).or(() -> assignment.text("path"));

@@ -73,6 +73,7 @@ final class HelmfileInputs {
       String folder, List<ConfigNode> entries, ConfigNode data, boolean mayBeMissing) {
     List<ConfigNode> layers = new ArrayList<>();
     for (ConfigNode entry : entries) {
+      // An entry that is not a path holds inline values, or is unresolved.
       if (entry.text().isEmpty()) {
         layers.addAll(entry.isNull() ? List.of() : List.of(entry));
         continue;
@@ -83,7 +84,8 @@ final class HelmfileInputs {
         // It exists where Helmfile runs, even if it is optional.
         layers.add(ConfigNode.unresolved(entry.place(), "", "a values file has an absolute path"));
       } else if (files.isEmpty() && (!mayBeMissing || entry.written().contains("::"))) {
-        // The address of a remote file may hold credentials.
+        // A path with "::", as in git::https://..., is remote, so it may exist even if it is
+        // optional. Its query may hold credentials and is removed.
         String name = RepositoryPath.name(entry.written().replaceFirst("\\?.*", ""));
         layers.add(
             ConfigNode.unresolved(
@@ -111,6 +113,7 @@ final class HelmfileInputs {
   }
 
   private static ConfigNode withoutCiphertext(ConfigNode values) {
+    // The key "sops" marks a file that SOPS has encrypted.
     return values.at("sops").isPresent() ? withCiphertextUnresolved(values) : values;
   }
 

@@ -30,8 +30,13 @@ final class HelmfileReleases {
   private static final int PASSES = 3;
 
   private final HelmfileInputs inputs;
+
+  /** The Helmfile with its bases and values, for one environment. */
   private final HelmfileState state;
+
   private final NonChartGoTemplates templates;
+
+  /** The variables that the Helmfile's templates see, such as {@code .Values}. */
   private final ConfigNode stateData;
 
   HelmfileReleases(HelmfileInputs inputs, HelmfileState state) {
@@ -43,20 +48,22 @@ final class HelmfileReleases {
 
   /** A release with all its values inline; empty if it is switched off. */
   Optional<ConfigNode> resolved(ConfigNode declaredRelease) {
+    // An unresolved entry is passed on, so that the caller can report it.
     if (!declaredRelease.isMapping()) {
       return Optional.of(declaredRelease);
     }
     ConfigNode release = inherited(declaredRelease, defaultTemplates(), new HashSet<>());
-    ConfigNode computed = withFields(release);
-    ConfigNode data = data(computed);
+    ConfigNode renderedRelease = withFields(release);
+    ConfigNode data = data(renderedRelease);
     List<ConfigNode> valueEntries = new ArrayList<>();
     items(release, "valuesTemplate")
         .forEach(entry -> valueEntries.add(templates.fill(entry, data)));
     Stream.concat(items(release, "values").stream(), items(release, "secrets").stream())
+        // Under "values", Helmfile renders only the paths, not the inline values.
         .forEach(entry -> valueEntries.add(entry.isScalar() ? templates.fill(entry, data) : entry));
     if (isOff(release, data)) {
       // Its chart and values files count as used, so that they are not reviewed on their own.
-      computed
+      renderedRelease
           .at("chart")
           .filter(ConfigNode::isScalar)
           .ifPresent(chart -> valueEntries.add(chart.withText(chart.written() + "/Chart.yaml")));
@@ -68,21 +75,24 @@ final class HelmfileReleases {
     sets.addAll(items(release, "set"));
     List<ConfigNode> layers =
         inputs.layers(state.folder(), valueEntries, data, state.mayBeMissing(release));
-    computed =
-        ConfigTreeCopier.with(computed, "set", ConfigNode.sequence(declaredRelease.place(), sets));
+    renderedRelease =
+        ConfigTreeCopier.with(
+            renderedRelease, "set", ConfigNode.sequence(declaredRelease.place(), sets));
     return Optional.of(
         ConfigTreeCopier.with(
-            computed, "values", ConfigNode.sequence(declaredRelease.place(), layers)));
+            renderedRelease, "values", ConfigNode.sequence(declaredRelease.place(), layers)));
   }
 
   /** A release that Helmfile uninstalls. It leaves one alone whose condition is off. */
   Optional<ConfigNode> uninstalled(ConfigNode declaredRelease) {
     return Optional.of(declaredRelease)
         .filter(ConfigNode::isMapping)
-        .map(it -> withFields(inherited(it, defaultTemplates(), new HashSet<>())))
-        .filter(it -> isUninstalled(it, data(it)) && !isSkipped(it, data(it)));
+        .map(declared -> withFields(inherited(declared, defaultTemplates(), new HashSet<>())))
+        .filter(
+            release -> isUninstalled(release, data(release)) && !isSkipped(release, data(release)));
   }
 
+  /** Renders the expressions in the name, namespace, chart, version and labels of a release. */
   private ConfigNode withFields(ConfigNode release) {
     ConfigNode computed = release;
     for (int pass = 0; pass < PASSES; pass++) {
@@ -118,6 +128,7 @@ final class HelmfileReleases {
       String name = parent.text("template").orElse("");
       Optional<ConfigNode> template =
           state.root().at("templates").flatMap(templatesByName -> templatesByName.at(name));
+      // Each template is applied once, which also ends cycles.
       if (template.isPresent() && visitedTemplates.add(name)) {
         ConfigNode fields = inherited(template.get(), List.of(), visitedTemplates);
         for (ConfigNode excepted : items(parent, "except")) {
@@ -146,7 +157,7 @@ final class HelmfileReleases {
   /** The data that the expressions of a release see: that of the Helmfile, and {@code .Release}. */
   private ConfigNode data(ConfigNode release) {
     Map<String, ConfigNode> fields = new TreeMap<>();
-    ConfigNode blank = ConfigNode.scalar(release.place(), "", true);
+    ConfigNode blank = ConfigNode.scalar(release.place(), "", /* quoted= */ true);
     FIELDS.forEach((field, name) -> fields.put(name, release.at(field).orElse(blank)));
     ConfigNode labels =
         ConfigTreeCopier.over(
@@ -183,6 +194,10 @@ final class HelmfileReleases {
         .map(value -> templates.fill(value, data));
   }
 
+  /**
+   * Whether a value is the rendered text "false", which may be quoted or padded, or a YAML spelling
+   * of it, such as {@code no}.
+   */
   private static boolean isFalse(ConfigNode value) {
     return value.written().strip().equalsIgnoreCase("false") || !value.flag().orElse(true);
   }
@@ -200,7 +215,9 @@ final class HelmfileReleases {
                     .values()
                     .get(parent)
                     .filter(ConfigNode::isMapping)
-                    .map(unused -> ConfigNode.scalar(condition.place(), "false", false)))
+                    .map(
+                        unused ->
+                            ConfigNode.scalar(condition.place(), "false", /* quoted= */ false)))
         .orElse(condition);
   }
 }

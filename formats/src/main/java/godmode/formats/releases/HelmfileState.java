@@ -38,13 +38,24 @@ final class HelmfileState {
   private final ProblemSink problems;
   private final String folder;
   private final String environment;
+
+  /** The values that the including Helmfile passes; they take precedence over all others. */
   private final ConfigNode overrides;
+
   private final Set<String> files = new HashSet<>();
+
+  /** The parts and bases read so far, merged. */
   private ConfigNode root;
+
+  /** The top-level {@code values}, which have the lowest precedence. */
   private ConfigNode defaults;
+
+  /** The values and secrets of the selected environment. */
   private ConfigNode environmentValues;
 
   /**
+   * Reads a Helmfile for one environment.
+   *
    * @param inherited what it takes over from the Helmfile that includes it
    * @param overrides the values that this other Helmfile passes to it
    */
@@ -94,7 +105,7 @@ final class HelmfileState {
   /** What its templates see. */
   ConfigNode data() {
     ConfigNode values = values();
-    ConfigNode name = ConfigNode.scalar(values.place(), environment, true);
+    ConfigNode name = ConfigNode.scalar(values.place(), environment, /* quoted= */ true);
     return mapping(
         values.place(),
         Map.of(
@@ -103,7 +114,7 @@ final class HelmfileState {
             "StateValues",
             values,
             "Namespace",
-            ConfigNode.scalar(values.place(), "", true),
+            ConfigNode.scalar(values.place(), "", /* quoted= */ true),
             "Environment",
             mapping(values.place(), Map.of("Name", name, "Values", values))));
   }
@@ -117,6 +128,10 @@ final class HelmfileState {
             .toList());
   }
 
+  /**
+   * The items of the list under a key. An unresolved list counts as one item, so that it gets
+   * reported.
+   */
   static List<ConfigNode> items(ConfigNode node, String key) {
     return node.at(key)
         .map(list -> list.isUnresolved() ? List.of(list) : list.items())
@@ -124,6 +139,7 @@ final class HelmfileState {
   }
 
   private void load(SourceFile file) {
+    // A base that was loaded already is skipped, which also ends cycles.
     if (!files.add(file.path())) {
       return;
     }
@@ -214,7 +230,10 @@ final class HelmfileState {
     return mergedValues;
   }
 
-  /** Whether the files that an environment or a release lists are optional. */
+  /**
+   * Whether the files that an environment or a release lists are optional. Every {@code
+   * missingFileHandler} except {@code Error} only logs a missing file.
+   */
   boolean mayBeMissing(ConfigNode owner) {
     return owner
         .text("missingFileHandler")

@@ -47,16 +47,21 @@ final class Helmfiles {
   private final ReferenceResolver references;
   private final SourceFile rootFile;
   private final ReleaseSyntax syntax = ReleaseSyntax.of("helmfile.yaml");
+
+  /** The paths of the Helmfiles and bases that were reached from the root file. */
   private final Set<String> includedPaths = new HashSet<>();
+
   private final List<Found> installed = new ArrayList<>();
   private final List<UninstalledRelease> uninstalled = new ArrayList<>();
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
+
+  /** How many Helmfiles the current pass has entered. */
   private int visitedCount;
 
-  private Helmfiles(HelmfileInputs inputs, ReferenceResolver references, SourceFile top) {
+  private Helmfiles(HelmfileInputs inputs, ReferenceResolver references, SourceFile rootFile) {
     this.inputs = inputs;
     this.references = references;
-    this.rootFile = top;
+    this.rootFile = rootFile;
   }
 
   static boolean isHelmfile(SourceFile file) {
@@ -99,6 +104,7 @@ final class Helmfiles {
         trees.add(tree);
       }
     }
+    // A file that was read early may turn out to be included by a later one.
     trees.removeIf(tree -> includedPaths.contains(tree.rootFile.path()));
     trees.forEach(tree -> tree.problems.forEach(references::report));
     return trees;
@@ -106,6 +112,7 @@ final class Helmfiles {
 
   private void read() {
     Set<String> environmentNames = new LinkedHashSet<>();
+    // The first pass only collects the names of the environments, so its problems are ignored.
     visit(DEFAULT, unused -> {}, (file, state) -> environmentNames.addAll(state.environments()));
     if (environmentNames.size() > ENVIRONMENTS_MAX) {
       report(
@@ -177,7 +184,8 @@ final class Helmfiles {
       HelmfileState state =
           new HelmfileState(inputs, file, environment, inherited, overrides, fileProblems::add);
       includedPaths.addAll(state.files());
-      // Helmfile skips a file that declares environments, but not this one.
+      // Helmfile skips a file that declares environments, but not this one. The default environment
+      // needs no declaration.
       List<String> declaredEnvironments = state.environments();
       if (declaredEnvironments.isEmpty()
           || declaredEnvironments.contains(environment)
@@ -200,6 +208,7 @@ final class Helmfiles {
   private static ConfigNode inheritance(HelmfileState state, ConfigNode entry) {
     Set<String> keys = new HashSet<>(Set.of("repositories"));
     items(entry, "inherits").forEach(key -> keys.add(key.written()));
+    // Inheriting "environments" means receiving the parent's values.
     boolean hasValues = keys.remove("environments");
     ConfigNode inherited =
         ConfigNode.mapping(
@@ -226,20 +235,22 @@ final class Helmfiles {
             unresolvedChart.get().reason() + ", so this release is unknown");
         continue;
       }
-      Optional<String> folder =
+      Optional<String> localChartFolder =
           release
               .flatMap(spec -> spec.text("chart"))
               .flatMap(chart -> RepositoryPath.resolve(state.folder(), chart))
               .filter(references::isChart);
       release
-          .map(spec -> new TreePath.Match(spec, List.of(), List.of()))
+          .map(spec -> new TreePath.Match(spec, /* keys= */ List.of(), /* above= */ List.of()))
           .flatMap(match -> syntax.reference(match, state.root(), references, file.path()))
-          .map(reference -> reference.in(environment).withFolder(folder))
-          .ifPresent(reference -> installed.add(new Found(file.path(), reference, false)));
+          .map(reference -> reference.in(environment).withFolder(localChartFolder))
+          .ifPresent(
+              reference ->
+                  installed.add(new Found(file.path(), reference, /* isAssumed= */ false)));
     }
   }
 
-  private void report(SourceLocation at, String what) {
-    problems.add(new ReadProblem(at, what));
+  private void report(SourceLocation at, String message) {
+    problems.add(new ReadProblem(at, message));
   }
 }

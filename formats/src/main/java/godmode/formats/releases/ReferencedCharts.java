@@ -102,6 +102,7 @@ public final class ReferencedCharts {
     List<SourceFile> candidates = new ArrayList<>();
     for (SourceFile file : snapshot.files()) {
       String path = file.path();
+      // Besides deployed files, CI files and skaffold.yaml (a "build file") can install charts.
       if (mayReferToChart(path)
           && (isCi(path) || deployed.test(path) || ReleaseSyntax.isBuildFile(path))) {
         candidates.add(file);
@@ -115,12 +116,14 @@ public final class ReferencedCharts {
     for (SourceFile file : candidates) {
       boolean mentionsChart = mentions.next();
       boolean isCiFile = isCi(file.path());
+      // A CI workflow may be named helmfile.yaml too. Helmfiles are read together, because they
+      // include each other.
       if (!isCiFile && Helmfiles.isHelmfile(file)) {
         helmfiles.add(file);
       } else if (mentionsChart) {
         String text = file.text().orElse("");
         for (ChartReference reference : in(snapshot, file, text, isCiFile, vendored, references)) {
-          charts.add(new Found(file.path(), reference, false));
+          charts.add(new Found(file.path(), reference, /* isAssumed= */ false));
         }
       }
     }
@@ -183,6 +186,8 @@ public final class ReferencedCharts {
     }
     // A CI file may hold an inline manifest beside its commands.
     boolean isManifest = text.contains("apiVersion:") && text.contains("kind:") && !isCiFile;
+    // Commands are read from scripts, CI files and documentation only, not from program code or
+    // manifests.
     if (!ReleaseSyntax.isCode(path) && text.contains("helm") && !isManifest) {
       boolean isDocumentation = INSTRUCTIONS.matcher(path).matches();
       boolean deploys = !isDocumentation && !TEMPORARY_CLUSTER.matcher(text).find();
@@ -190,15 +195,18 @@ public final class ReferencedCharts {
           HelmCommands.in(path, text, references, vendored, deploys).stream()
               .filter(command -> !isDocumentation || hasOwnFile(command, path, snapshot))
               .toList();
-      boolean isTrial = !commands.isEmpty() && TEMPORARY_CLUSTER.matcher(text).find();
-      commands.forEach(command -> charts.add(isTrial ? command.in(Environment.TEST) : command));
+      boolean installsOnTemporaryCluster =
+          !commands.isEmpty() && TEMPORARY_CLUSTER.matcher(text).find();
+      commands.forEach(
+          command ->
+              charts.add(installsOnTemporaryCluster ? command.in(Environment.TEST) : command));
     }
     return charts;
   }
 
   /**
-   * Commands in documentation are meant for others, unless they name a values file that exists for
-   * that purpose.
+   * Whether a command names a values file that exists and lies outside a chart. Without one, a
+   * command in documentation is only an example for others.
    */
   private static boolean hasOwnFile(
       ChartReference reference, String path, RepositorySnapshot snapshot) {
@@ -236,14 +244,16 @@ public final class ReferencedCharts {
                             root ->
                                 new ChartReference(
                                     Optional.of(chart),
-                                    Optional.empty(),
-                                    "",
-                                    "",
+                                    /* folder= */ Optional.empty(),
+                                    /* release= */ "",
+                                    /* namespace= */ "",
                                     List.of(root),
                                     Environment.DEFAULT,
                                     root.place()))
                         .ifPresent(
-                            reference -> charts.add(new Found(file.path(), reference, true))));
+                            reference ->
+                                charts.add(
+                                    new Found(file.path(), reference, /* isAssumed= */ true))));
       }
     }
     return charts;

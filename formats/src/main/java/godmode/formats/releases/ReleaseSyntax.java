@@ -38,12 +38,18 @@ final class ReleaseSyntax {
     static final List<ReleaseSyntax> ALL = read();
   }
 
+  /**
+   * The tool's entry in {@code forms.yaml}. Most of its keys give the paths at which a document
+   * holds the chart, version or values.
+   */
   private final ConfigNode definition;
+
   private final Optional<Pattern> pathPattern;
 
   /** A file in this syntax contains at least one of these words; empty if any file may be. */
   private final List<String> markerWords;
 
+  /** The objects that use this syntax, each as {@code group/Kind}. */
   private final List<String> kinds;
 
   private ReleaseSyntax(ConfigNode definition) {
@@ -59,7 +65,10 @@ final class ReleaseSyntax {
 
   /** The form of the tool that reads a file of this name. */
   static ReleaseSyntax of(String path) {
-    return all().stream().filter(syntax -> syntax.isIn(path, "")).findFirst().orElseThrow();
+    return all().stream()
+        .filter(syntax -> syntax.isIn(path, /* text= */ ""))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static List<ReleaseSyntax> read() {
@@ -133,6 +142,7 @@ final class ReleaseSyntax {
    */
   Optional<ChartReference> reference(
       TreePath.Match match, ConfigNode root, ReferenceResolver references, String file) {
+    // Some tools can disable a chart with a flag, such as "enabled: false".
     if (field("switch", match, root).flatMap(ConfigNode::flag).filter(on -> !on).isPresent()) {
       return Optional.empty();
     }
@@ -143,7 +153,7 @@ final class ReleaseSyntax {
     // Flux's chartRef names another object, such as an OCIRepository, which has the chart and its
     // version.
     Optional<ConfigNode> source =
-        chart.filter(ConfigNode::isMapping).flatMap(ref -> object(ref, references));
+        chart.filter(ConfigNode::isMapping).flatMap(chartRef -> object(chartRef, references));
     if (source.isPresent()) {
       chart =
           source.flatMap(
@@ -180,6 +190,7 @@ final class ReleaseSyntax {
     }
     Optional<String> address = repository.flatMap(written -> address(written, references));
     Optional<String> finalVersion = version;
+    // A name with a slash may also be the path of a chart in this repository.
     return Optional.of(
         new ChartReference(
             name.map(written -> named(written, address, finalVersion, root)),
@@ -199,6 +210,8 @@ final class ReleaseSyntax {
   private ChartName named(
       String chartText, Optional<String> address, Optional<String> version, ConfigNode root) {
     ChartName chartName = ChartName.of(chartText, address, version);
+    // forms.yaml gives the path of the document's list of repositories with a leading slash, which
+    // is cut off.
     Optional<String> aliasAddress =
         address.isPresent()
             ? Optional.empty()
@@ -216,6 +229,10 @@ final class ReleaseSyntax {
         : chartName;
   }
 
+  /**
+   * The address of a chart repository that is given as a text, or as a reference to an object such
+   * as Flux's HelmRepository. If that object is missing, its name stands in.
+   */
   private static Optional<String> address(ConfigNode repository, ReferenceResolver references) {
     if (!repository.isMapping()) {
       return repository.text();
@@ -256,9 +273,11 @@ final class ReleaseSyntax {
    */
   private static Optional<ConfigNode> at(String path, TreePath.Match match, ConfigNode root) {
     if (path.startsWith("@")) {
+      // The number of @ signs says how many keys to go up.
       int index = match.keys().size() - path.length();
       return index >= 0
-          ? Optional.of(ConfigNode.scalar(match.node().place(), match.keys().get(index), true))
+          ? Optional.of(
+              ConfigNode.scalar(match.node().place(), match.keys().get(index), /* quoted= */ true))
           : Optional.empty();
     }
     if (path.startsWith("..")) {

@@ -19,6 +19,7 @@ final class TerraformReleases {
   static List<ReferencedCharts.Found> in(
       RepositorySnapshot snapshot, ReferenceResolver references) {
     List<ReferencedCharts.Found> charts = new ArrayList<>();
+    // A stack is a root module, evaluated for one environment.
     for (Stack stack : TerraformReader.resourcesOfType(snapshot, "helm_release")) {
       for (Resource resource : stack.resources()) {
         String file = resource.at().file();
@@ -29,13 +30,17 @@ final class TerraformReleases {
                 syntax ->
                     syntax
                         .reference(
-                            new TreePath.Match(release, List.of(), List.of()),
+                            new TreePath.Match(
+                                release, /* keys= */ List.of(), /* above= */ List.of()),
                             release,
                             references,
                             file)
                         .stream())
             .map(reference -> ReferencedCharts.in(reference, stack.environment()))
-            .forEach(reference -> charts.add(new ReferencedCharts.Found(file, reference, false)));
+            .forEach(
+                reference ->
+                    charts.add(
+                        new ReferencedCharts.Found(file, reference, /* isAssumed= */ false)));
       }
     }
     return charts;
@@ -65,7 +70,7 @@ final class TerraformReleases {
         .text()
         .filter(path -> path.startsWith("."))
         .flatMap(path -> RepositoryPath.resolve(stack.rootModule(), path))
-        .map(path -> ConfigNode.scalar(chart.span().start(), "./" + path, true))
+        .map(path -> ConfigNode.scalar(chart.span().start(), "./" + path, /* quoted= */ true))
         .orElseGet(() -> YamlValueConverter.node(chart));
   }
 
@@ -76,14 +81,17 @@ final class TerraformReleases {
 
   /** A file that is read as it is keeps its name, so that it counts as used. */
   private static ConfigNode layer(Value values) {
+    // GAP stands for an unknown part of a text, so here all of it is unknown.
     if (values.partialText().equals(Value.GAP)) {
       return YamlValueConverter.node(values);
     }
     return Optional.of(values.span())
         // A text that was read from a file has an empty range at the start of that file.
         .filter(span -> span.start().equals(span.end()) && values.isKnown())
-        .map(span -> ConfigNode.scalar(span.start(), span.start().file(), true))
+        .map(span -> ConfigNode.scalar(span.start(), span.start().file(), /* quoted= */ true))
         .map(path -> path.withTag(ValueLayers.FILE))
-        .orElseGet(() -> ConfigNode.scalar(values.span().start(), values.partialText(), true));
+        .orElseGet(
+            () ->
+                ConfigNode.scalar(values.span().start(), values.partialText(), /* quoted= */ true));
   }
 }

@@ -41,6 +41,7 @@ final class TreePath {
   static List<Match> find(ConfigNode root, String path) {
     List<Match> matches = new ArrayList<>();
     Match start = new Match(root, List.of(), List.of());
+    // A single dot stands for the root itself.
     if (path.equals(".")) {
       matches.add(start);
     } else {
@@ -58,12 +59,19 @@ final class TreePath {
     switch (path.get(0)) {
       case "[]" -> match.node().items().forEach(item -> find(match.item(item), rest, matches));
       case "*" ->
-          match.node().entries().forEach(e -> find(match.below(e.key(), e.value()), rest, matches));
+          match
+              .node()
+              .entries()
+              .forEach(entry -> find(match.below(entry.key(), entry.value()), rest, matches));
       case "**" -> {
+        // The wildcard matches no level at all, or one more level with the same path.
         find(match, rest, matches);
         if (match.above().size() < DEPTH_MAX) {
           match.node().items().forEach(item -> find(match.item(item), path, matches));
-          match.node().entries().forEach(e -> find(match.below(e.key(), e.value()), path, matches));
+          match
+              .node()
+              .entries()
+              .forEach(entry -> find(match.below(entry.key(), entry.value()), path, matches));
         }
       }
       default ->
