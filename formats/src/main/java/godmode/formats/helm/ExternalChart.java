@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A chart that is released and that is not in the repository.
+ * A Helm chart that the repository installs but does not contain.
  *
- * @param unit what releases it: the folder of a chart that depends on it, or a file
- * @param chart which one it is
- * @param key what it is called there: its alias, or its name
- * @param release what it is released as; empty where nobody says
- * @param values what configures it, the one that wins first; an unresolved one may set anything
- * @param at where it is asked for
- * @param isAssumed whether nothing names it but a file with values that seem to be for it
+ * @param unit the path of what installs it: the folder of a chart that depends on it, or a file
+ * @param environment the deployment environment, such as production, that the values are for
+ * @param chart its name, chart repository and version
+ * @param key its alias in {@code unit}, or else its name
+ * @param release the name of the Helm release; empty if no file gives one
+ * @param values its values files, highest precedence first; an unresolved one could not be
+ *     evaluated, and may set anything
+ * @param at the location of the reference to the chart
+ * @param isAssumed whether no file refers to the chart, and it is inferred from a values file that
+ *     seems to be for it
  */
 public record ExternalChart(
     String unit,
@@ -31,7 +34,7 @@ public record ExternalChart(
     values = List.copyOf(values);
   }
 
-  /** A chart that is named. */
+  /** Creates a chart that a file refers to by name, and that is therefore not assumed. */
   public ExternalChart(
       String unit,
       Environment environment,
@@ -48,8 +51,8 @@ public record ExternalChart(
   }
 
   /**
-   * What the repository sets under a path of the chart's values; unresolved where that cannot be
-   * told. A backslash keeps a dot from dividing keys.
+   * Returns the value that the repository sets at a dotted path of the chart's values. It is an
+   * unresolved node if the value cannot be determined. A backslash escapes a dot within a key.
    */
   public Optional<ConfigNode> value(String path) {
     for (ConfigNode file : values) {
@@ -73,17 +76,21 @@ public record ExternalChart(
     return Optional.empty();
   }
 
-  /** What is not known, or stands in the place of a mapping, hides what weaker files set there. */
+  /**
+   * Returns the unknown result for a path that runs into an unresolved value, a scalar or a list.
+   * Such a value overrides whatever files of lower precedence set below it.
+   */
   private static ConfigNode unreadable(ConfigNode node, String path) {
     return node.isUnresolved()
         ? node
         : ConfigNode.unresolved(node.place(), node.written(), path + " has an unexpected type");
   }
 
-  /** The chart that comes with this one and is configured under a key of its values. */
+  /** Returns a subchart, which is configured under its name in the values of this chart. */
   public ExternalChart part(String name) {
     List<ConfigNode> partValues = new ArrayList<>();
     for (ConfigNode file : values) {
+      // A file that could not be evaluated may also configure the subchart.
       if (file.isUnresolved()) {
         partValues.add(file);
       } else {
@@ -92,6 +99,7 @@ public record ExternalChart(
             .ifPresent(partValues::add);
       }
     }
+    // The version of the subchart is not known.
     ChartName partChart = new ChartName(name, chart.repository(), Optional.empty());
     return new ExternalChart(unit, environment, partChart, name, release, partValues, at);
   }

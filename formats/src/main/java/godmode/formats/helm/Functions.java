@@ -15,6 +15,9 @@ import java.util.Set;
 /**
  * The functions of Go templates, Sprig and Helm. Unlisted functions, and those that need a cluster,
  * the time or randomness, return an unknown value.
+ *
+ * <p>A value may be wrapped in {@link Traced}, which records where a values file sets it. An {@link
+ * Unknown} value is embedded in a string as a marker (see {@link UnknownValueMarkers}).
  */
 final class Functions {
   /** Functions that visit every part of their arguments. */
@@ -23,6 +26,8 @@ final class Functions {
 
   private final Renderer renderer;
   private final RenderBudget budget;
+
+  /** The functions that Helmfile or Argo CD adds or replaces. */
   private final Extension extension;
 
   /** Functions that a tool adds or replaces. */
@@ -39,11 +44,11 @@ final class Functions {
 
   /** The result of a function that cannot be computed from the repository. */
   private static Unknown unknownResultOf(String function) {
-    boolean isOfChance =
+    boolean changesOnEveryRun =
         function.startsWith("rand") || function.equals("uuidv4") || function.equals("now");
     return new Unknown(
         new UnresolvedReason(
-            isOfChance ? UnresolvedReason.Cause.CHANCE : UnresolvedReason.Cause.OTHER,
+            changesOnEveryRun ? UnresolvedReason.Cause.CHANCE : UnresolvedReason.Cause.OTHER,
             "function " + function + " has no value in the repository"));
   }
 
@@ -56,12 +61,15 @@ final class Functions {
         writtenName.startsWith("must") && writtenName.length() > 4
             ? Character.toLowerCase(writtenName.charAt(4)) + writtenName.substring(5)
             : writtenName;
+    // The budget limits the work of a rendering, and these functions cost more for larger values.
     if (DEEP_FUNCTIONS.contains(name)) {
       arguments.forEach(budget::traverse);
     }
+    // Most functions get their arguments unwrapped, so the origin is put back on the result.
     Object result =
         TracedFunctions.result(
             name, arguments, apply(name, TracedFunctions.arguments(name, arguments)));
+    // Only a newly created value takes more memory.
     if (!isOneOf(result, arguments)) {
       budget.created(result);
     }
@@ -115,11 +123,14 @@ final class Functions {
               arguments.get(0) instanceof Unknown unknown
                   ? unknown
                   : renderer.evaluated(arguments.get(0), arguments.get(1)));
-      // An unknown part stays unknown, whether or not it is rendered as a template.
+      // Charts test for "{{" to decide whether to call tpl. The known text answers that test,
+      // because
+      // an unknown part stays unknown whether or not it is rendered as a template.
       case "contains" ->
           arguments.get(0).equals("{{") && arguments.get(1) instanceof String text
               ? Optional.of(text.contains("{{"))
               : Optional.empty();
+      // A partly unknown text is still a string. Only a wholly unknown value has no known type.
       case "kindOf", "typeOf", "kindIs", "typeIs", "typeIsLike" ->
           arguments.stream().anyMatch(Unknown.class::isInstance)
               ? Optional.empty()
@@ -134,6 +145,7 @@ final class Functions {
               arguments.get(0) instanceof Unknown unknown ? unknown : json(name, arguments.get(0)));
       case "print", "printf" -> addressWithoutCredentials(name, arguments);
       case "required" -> Optional.of(required(arguments));
+      // The line is not known here, so the error is reported at line 1.
       case "fail" ->
           throw new InvalidTemplateException(
               "the chart rejects these values: " + firstLine(arguments), 1);
@@ -142,6 +154,7 @@ final class Functions {
       case "dict", "lookup" ->
           Optional.of(CollectionFunctions.dict(name.equals("dict") ? arguments : List.of()));
       case "set" -> Optional.of(CollectionFunctions.set(arguments));
+      // In "ternary IF_TRUE IF_FALSE CONDITION", an unknown condition is passed on as the result.
       case "ternary" ->
           Renderer.unknown(arguments.get(2)).isPresent()
               ? Optional.of(arguments.get(2))
@@ -151,7 +164,10 @@ final class Functions {
     };
   }
 
-  /** An address that is built from known parts and unknown credentials. */
+  /**
+   * Formats a URL of which only the credentials are unknown, so that its host stays usable. Returns
+   * empty in all other cases, which are handled like any other function call.
+   */
   private static Optional<Object> addressWithoutCredentials(
       String function, List<Object> arguments) {
     if (unknownIn(arguments).isEmpty()) {
@@ -186,6 +202,8 @@ final class Functions {
     boolean isJson = text.stripLeading().startsWith("{");
     YamlFile yaml = YamlReader.read(SourceLocation.startOf("values"), text);
     Optional<ConfigNode> root = yaml.roots().stream().findFirst();
+    // An empty text counts as an empty mapping. The YAML reader also parses JSON, but fromJson must
+    // reject a text that is only YAML.
     boolean isRead =
         yaml.problems().isEmpty()
             && root.filter(value -> !value.isMapping() && !value.isNull()).isEmpty()
@@ -197,6 +215,7 @@ final class Functions {
         : CollectionFunctions.dict(List.of("Error", "the text is not a mapping"));
   }
 
+  /** Converts parsed text to template values, which keep the origins recorded in {@code source}. */
   private static Object converted(ConfigNode root, Object source, String text) {
     return new TracedYaml(text, Traced.parts(source, text)).value(root);
   }
@@ -207,6 +226,7 @@ final class Functions {
       return arguments.get(0);
     }
     Object value = arguments.get(1);
+    // An unknown value may be set, so the fallback must not replace it.
     return Renderer.unknown(value).isPresent() || TemplateValueOperations.isTrue(value)
         ? value
         : arguments.get(0);
@@ -244,9 +264,11 @@ final class Functions {
         TemplateValueOperations.text(
             value instanceof Unknown unknown ? UnknownValueMarkers.of(unknown) : value);
     RenderBudget.checkSize(text.length() + width * text.lines().count());
+    // shown() replaces each marker of an unknown value with an ellipsis.
     boolean isOnlyUnknown =
         UnknownValueMarkers.isIn(text) && UnknownValueMarkers.shown(text).strip().equals("…");
-    // Where a block is unknown, a key of that name keeps the rest of the document readable.
+    // A wholly unknown block becomes one entry with an unknown key, so that the surrounding YAML
+    // still parses.
     return isOnlyUnknown
         ? pad + text.strip() + ": " + text.strip()
         : pad + text.replace("\n", "\n" + pad);
@@ -264,9 +286,14 @@ final class Functions {
             : YamlAndJsonConversion.json(value);
     String json = TemplateValueOperations.text(traced);
     String escaped = json.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
+    // The traced value is kept where possible, because the escaped copy has lost its origins.
     return name.equals("toRawJson") || escaped.equals(json) ? traced : escaped;
   }
 
+  /**
+   * Implements {@code required MESSAGE VALUE}. Helm would fail on a missing value; here it is
+   * unknown, so that the rest of the chart is still rendered.
+   */
   private static Object required(List<Object> arguments) {
     Object value = arguments.get(1);
     boolean isMissing = TemplateValueOperations.isNothing(value) || "".equals(Traced.plain(value));
@@ -349,7 +376,11 @@ final class Functions {
     return TemplateValueOperations.isNothing(value) ? "invalid" : "string";
   }
 
-  /** Numbers of a values file are {@code float64} to Helm, and {@code int64} to Sprig. */
+  /**
+   * Tests a type name. All numeric names match any number, because numbers of a values file are
+   * {@code float64} to Helm, and {@code int64} to Sprig. Go's full type names, such as {@code
+   * map[string]interface {}} and {@code []string}, match by their prefix.
+   */
   private static boolean kindIs(String wanted, String kind) {
     boolean isNumber = kind.equals("int64") || kind.equals("float64");
     return wanted.equals(kind)

@@ -27,7 +27,9 @@ public final class HelmCharts {
   /** The release of a chart under its own name, without a namespace. */
   private static final ReleaseName AS_SHIPPED = new ReleaseName("", "");
 
+  /** The files of the repository, together with the charts that were downloaded for it. */
   private final DownloadedCharts snapshot;
+
   private final ChartFinder charts;
   private final TemplateFiles templates;
   private final RenderCache cache;
@@ -38,6 +40,7 @@ public final class HelmCharts {
 
   private final List<RenderedChart> rendered = new ArrayList<>();
 
+  // isDeployed rejects the paths of test data and documentation.
   private HelmCharts(RepositorySnapshot snapshot, Predicate<String> isDeployed) {
     this.snapshot = new DownloadedCharts(snapshot, problems::add);
     this.charts = new ChartFinder(this.snapshot, isDeployed);
@@ -80,7 +83,7 @@ public final class HelmCharts {
                 Environment.DEFAULT,
                 List.of(chart.values()),
                 AS_SHIPPED,
-                false)
+                /* lacksValues= */ false)
             .result(defaultProblems::add));
     int valuesFileCount = 0;
     for (Map.Entry<Environment, String> valuesFile : ValuesFiles.of(chart, snapshot).entrySet()) {
@@ -103,7 +106,7 @@ public final class HelmCharts {
 
   private RenderedChart render(
       Chart chart, Environment environment, List<ConfigNode> values, ReleaseName release) {
-    return render(chart, environment, values, release, false);
+    return render(chart, environment, values, release, /* lacksValues= */ false);
   }
 
   private RenderedChart render(
@@ -146,12 +149,14 @@ public final class HelmCharts {
   }
 
   /**
-   * What a chart from elsewhere deploys, if the lock file names it; nothing if the cache lacks it.
-   * If a whole layer of its values is unknown, so is every default, and it is not rendered.
+   * Renders a chart from outside the repository, using its downloaded copy. If it is not rendered,
+   * the result is empty, and the caller may fall back on built-in knowledge of the chart.
    */
   public Optional<RenderedChart> downloaded(ExternalChart externalChart, String namespace) {
     Optional<Chart> chart = charts.downloaded(externalChart.chart(), externalChart.at());
     if (chart.isEmpty()) {
+      // A chart that the lock file pins must not be replaced by built-in knowledge, so a missing
+      // download yields a rendering without documents.
       return snapshot.isLocked(externalChart.chart(), externalChart.at())
           ? Optional.of(
               new RenderedChart(
@@ -160,6 +165,7 @@ public final class HelmCharts {
     }
     Optional<ConfigNode> unresolvedLayer =
         externalChart.values().stream().filter(ConfigNode::isUnresolved).findFirst();
+    // A values file that could not be evaluated may override any default of the chart.
     if (unresolvedLayer.isPresent()) {
       String why = unresolvedLayer.get().reason() + ", so the downloaded chart is not rendered";
       problems.add(new ReadProblem(unresolvedLayer.get().place(), why));
@@ -179,8 +185,9 @@ public final class HelmCharts {
   }
 
   /**
-   * What a chart deploys once its cluster is switched on; empty if it has no such mode. Values that
-   * this mode lacks are no problem of the repository.
+   * Renders a chart that runs standalone by default with the values that enable its clustered mode.
+   * Returns empty if it has no such mode. The repository does not deploy that mode, so problems of
+   * this rendering are discarded.
    */
   public Optional<RenderedChart> inClusterMode(String folder) {
     List<ReadProblem> earlierProblems = List.copyOf(problems);
@@ -193,11 +200,13 @@ public final class HelmCharts {
                         .flatMap(
                             values ->
                                 release(
+                                    // The chart keeps its own name, and all of its values are
+                                    // known.
                                     folder,
                                     Environment.CLUSTER_MODE,
                                     List.of(values),
                                     AS_SHIPPED,
-                                    false)));
+                                    /* lacksValues= */ false)));
     List<ReadProblem> defaultProblems = problemsOfDefaults.getOrDefault(folder, List.of());
     // The mode counts only if it skips no template that the defaults render.
     boolean isComplete =
@@ -250,19 +259,21 @@ public final class HelmCharts {
 
   /** What could not be rendered, and which values are not known. */
   public List<ReadProblem> problems() {
+    // No chart counts as deployed with other values, so no problem is left out.
     return problems(folder -> false);
   }
 
   /**
    * The same, except what only the defaults of some charts cause.
    *
-   * @param isReleased whether the chart in a folder is deployed with other values
+   * @param isDeployedWithOtherValues whether the chart in a folder is deployed with other values
    */
-  public List<ReadProblem> problems(Predicate<String> isReleased) {
+  public List<ReadProblem> problems(Predicate<String> isDeployedWithOtherValues) {
     Set<ReadProblem> allProblems = new LinkedHashSet<>();
     problemsOfDefaults.forEach(
         (folder, defaultProblems) ->
-            allProblems.addAll(isReleased.test(folder) ? List.of() : defaultProblems));
+            allProblems.addAll(
+                isDeployedWithOtherValues.test(folder) ? List.of() : defaultProblems));
     allProblems.addAll(problems);
     return List.copyOf(allProblems);
   }

@@ -20,6 +20,7 @@ record HelmfileFunctions(RepositorySnapshot snapshot, String folder)
 
   @Override
   public Optional<Object> call(String name, List<Object> arguments) {
+    // The first argument is the path or file name. If it is unknown, so is the result.
     Optional<Object> unknownFirstArgument =
         arguments.stream()
             .limit(1)
@@ -31,7 +32,9 @@ record HelmfileFunctions(RepositorySnapshot snapshot, String folder)
       case "env" -> Optional.of(unsetVariable(Functions.text(arguments, 0)));
       case "requiredEnv" ->
           Optional.of(new Unknown("variable " + Functions.text(arguments, 0) + " is required"));
-      // As in Compose files, the default of a variable counts.
+      // In "env NAME | default FALLBACK", the variable is taken to be unset, so the fallback
+      // applies.
+      // Every other call is left to Helm's "default", which keeps an unknown value unknown.
       case "default" ->
           arguments.size() == 2
                   && !Renderer.isDecided(arguments.get(1))
@@ -55,6 +58,7 @@ record HelmfileFunctions(RepositorySnapshot snapshot, String folder)
       }
       Object next = Traced.plain(current) instanceof Map<?, ?> map ? map.get(key) : null;
       if (next == null) {
+        // With three arguments, the middle one is the default for a missing key.
         return arguments.size() > 2 ? arguments.get(1) : TemplateValueOperations.NOTHING;
       }
       current = next;

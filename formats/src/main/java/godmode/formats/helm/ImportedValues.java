@@ -9,18 +9,24 @@ import java.util.TreeMap;
 final class ImportedValues {
   private ImportedValues() {}
 
-  /** Adds them below the chart's own values, which win. */
+  /**
+   * Merges the imported values into those of the parent chart, whose own values take precedence.
+   *
+   * @param dependency the subchart's entry in the dependency list of the parent chart
+   * @param values the values of the parent chart, which are changed in place
+   */
   static void add(ConfigNode dependency, Chart subchart, Map<String, Object> values) {
     List<ConfigNode> imports =
         dependency.at("import-values").map(ConfigNode::items).orElse(List.of());
     if (imports.isEmpty()) {
       return;
     }
-    String key = dependency.text("alias").or(() -> dependency.text("name")).orElse("");
+    String subchartKey = dependency.text("alias").or(() -> dependency.text("name")).orElse("");
+    // over(a, b) merges a over b: the parent's settings for the subchart override its defaults.
     Map<String, Object> exported =
         TemplateValueOperations.over(
             TemplateValueOperations.asMap(
-                values.getOrDefault(key, TemplateValueOperations.NOTHING)),
+                values.getOrDefault(subchartKey, TemplateValueOperations.NOTHING)),
             TemplateValueOperations.values(subchart.values()));
     Map<String, Object> imported = new TreeMap<>();
     for (ConfigNode importEntry : imports) {
@@ -45,6 +51,7 @@ final class ImportedValues {
   }
 
   private static Map<String, Object> nestedUnder(String path, Map<String, Object> values) {
+    // In import-values, the parent path "." means the top level.
     if (path.isEmpty() || path.equals(".")) {
       return values;
     }

@@ -21,6 +21,7 @@ final class Lexer {
   static List<Token> tokens(String action, int line) {
     List<Token> tokens = new ArrayList<>();
     Matcher matcher = TOKEN.matcher(action);
+    // The parser needs this to tell "$a .b" (two arguments) from "$a.b" (a field of $a).
     boolean followsSpace = true;
     int position = 0;
     while (position < action.length()) {
@@ -42,7 +43,7 @@ final class Lexer {
       }
       followsSpace = false;
     }
-    tokens.add(new Token(Token.Kind.END, "", true));
+    tokens.add(new Token(Token.Kind.END, "", /* spaced= */ true));
     return tokens;
   }
 

@@ -3,7 +3,10 @@ package godmode.formats.helm;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 
-/** Compares configuration trees by their keys and values, and by where these are written. */
+/**
+ * A cache key that compares configuration trees by their keys and values, and by where these are
+ * written. Locations count because the cached output refers to them.
+ */
 record LocatedContent(ConfigNode node) {
   @Override
   public boolean equals(Object other) {
@@ -20,10 +23,12 @@ record LocatedContent(ConfigNode node) {
     return left == right
         || (left.kind() == right.kind()
             && left.place().equals(right.place())
+            // This is where the text starts, after any quote or block indicator.
             && left.textPlace().equals(right.textPlace())
             && left.quoted() == right.quoted()
             && left.written().equals(right.written())
             && left.tag().equals(right.tag())
+            // This is why an unresolved node has no value; it is empty for other nodes.
             && left.reason().equals(right.reason())
             && hasSameItems(left.items(), right.items())
             && hasSameEntries(left.entries(), right.entries()));

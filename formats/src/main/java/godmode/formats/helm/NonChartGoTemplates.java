@@ -16,8 +16,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * of each method is a mapping of what expressions see, such as {@code Values}.
  */
 public final class NonChartGoTemplates {
+
+  /** The template functions that the tool adds to those of Helm, or replaces. */
   private final Functions.Extension extension;
+
   private final Map<String, List<TemplateNode>> namedTemplates;
+
+  /** The number of evaluation steps so far, which is limited so that rendering always ends. */
   private final AtomicLong steps;
 
   private NonChartGoTemplates(
@@ -52,6 +57,7 @@ public final class NonChartGoTemplates {
   /** With the functions of an ApplicationSet. */
   public static NonChartGoTemplates ofArgoCd() {
     return new NonChartGoTemplates(
+        // An unknown argument is left to the standard functions, which return an unknown result.
         (name, arguments) ->
             name.equals("normalize") && Renderer.unknown(arguments.get(0)).isEmpty()
                 ? Optional.of(normalized(Functions.text(arguments, 0)))
@@ -75,6 +81,8 @@ public final class NonChartGoTemplates {
   public ConfigNode yaml(SourceLocation start, String text, ConfigNode data) {
     try {
       ConfigNode tree = new RenderedYamlParser(start.file(), render(text, data)).values();
+      // A template that is embedded in a larger file needs its locations shifted to where it
+      // starts.
       return start.line() == 1 && start.column() == 1
           ? tree
           : ConfigTreeCopier.moved(
@@ -92,11 +100,13 @@ public final class NonChartGoTemplates {
 
   /** A tree in which each text is rendered as a template. */
   public ConfigNode fill(ConfigNode node, ConfigNode data) {
+    // A mapping or list is processed recursively, and a scalar without an action stays as it is.
     if (!node.isScalar() || !node.written().contains("{{")) {
       return ConfigTreeCopier.map(node, value -> fill(value, data));
     }
     try {
       String text = render(node.written(), data).text();
+      // If any part of the text is unknown, the whole value is unresolved.
       return UnknownValueMarkers.reason(text)
           .map(why -> ConfigNode.unresolved(node.place(), UnknownValueMarkers.shown(text), why))
           .orElseGet(() -> node.withText(text));
@@ -119,11 +129,17 @@ public final class NonChartGoTemplates {
       root.replaceAll((key, value) -> withIntegers(value));
       return new Renderer(allTemplates, steps, extension).render(parsed.nodes(), root);
     } catch (StackOverflowError e) {
+      // The line is not known, so the error is reported at line 1.
       throw new InvalidTemplateException("its calls or values are nested too deeply", 1);
     }
   }
 
-  /** Unlike Helm, these tools keep whole numbers whole: a million is not {@code 1e+06}. */
+  /**
+   * Converts whole numbers to integers, recursively. Unlike Helm, these tools print a million as
+   * {@code 1000000}, not as {@code 1e+06}.
+   *
+   * @param traced a value, possibly wrapped with the location where it is written
+   */
   private static Object withIntegers(Object traced) {
     Object value = Traced.plain(traced);
     if (value instanceof Double number && number == number.longValue()) {

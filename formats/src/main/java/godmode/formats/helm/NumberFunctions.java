@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Numeric template functions. */
+/**
+ * Numeric template functions. A parameter named {@code traced} is a template value that may be
+ * wrapped with the place where a values file sets it; {@link Traced#plain} unwraps it.
+ */
 final class NumberFunctions {
   /** The maximum length of a generated sequence. */
   private static final long MAX_SEQUENCE_LENGTH = 10_000;
@@ -31,9 +34,11 @@ final class NumberFunctions {
       return number.doubleValue();
     }
     String text = TemplateValueOperations.text(value).strip();
+    // Only a plain decimal of bounded length is parsed. Any other text is 0, as in Sprig.
     return text.matches("[-+]?\\d{1,18}(\\.\\d{1,18})?") ? Double.parseDouble(text) : 0;
   }
 
+  /** Calls a function; empty if it is not numeric, or if it divides an integer by zero. */
   static Optional<Object> call(String name, List<Object> arguments) {
     return switch (name) {
       case "int", "int64", "atoi", "toDecimal" -> Optional.of(whole(arguments.get(0)));
@@ -77,6 +82,7 @@ final class NumberFunctions {
   }
 
   private static double rounded(double number, long places) {
+    // The number of places is capped so that the scaled number does not readily overflow a long.
     double scale = Math.pow(10, (double) Math.max(0, Math.min(9, places)));
     return Math.round(number * scale) / scale;
   }
@@ -87,6 +93,7 @@ final class NumberFunctions {
 
   private static Object sequence(long from, long to, long step) {
     List<Object> numbers = new ArrayList<>();
+    // A step of 0 yields an empty sequence instead of an endless one.
     for (long i = from; step > 0 ? i < to : step < 0 && i > to; i += step) {
       if (numbers.size() >= MAX_SEQUENCE_LENGTH) {
         return new TemplateValueOperations.Unknown("it counts beyond " + MAX_SEQUENCE_LENGTH);

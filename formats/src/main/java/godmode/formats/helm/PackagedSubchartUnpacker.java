@@ -25,7 +25,7 @@ final class PackagedSubchartUnpacker implements RepositorySnapshot {
   private final Map<String, SourceFile> unpackedFiles = new TreeMap<>();
   private final List<SourceFile> files;
 
-  /** How many more bytes may be unpacked. All archives of a repository share the limit of one. */
+  /** How many more bytes may be unpacked. All archives together get the limit of a single one. */
   private long remainingBytes = TarArchive.BYTES_MAX;
 
   private PackagedSubchartUnpacker(RepositorySnapshot snapshot, List<SourceFile> archives) {
@@ -34,6 +34,7 @@ final class PackagedSubchartUnpacker implements RepositorySnapshot {
       Optional<Map<String, SourceFile>> content =
           archive.bytes().map(bytes -> unpack(archive.path(), bytes));
       content.ifPresent(unpackedFiles::putAll);
+      // unpack returns an empty map if it fails.
       if (content.filter(Map::isEmpty).isPresent()) {
         archive.reportProblem(
             SourceLocation.startOf(archive.path()),
@@ -75,6 +76,7 @@ final class PackagedSubchartUnpacker implements RepositorySnapshot {
         archiveFiles.put(path, new ArchivedFile(path, file.getValue()));
         remainingBytes -= file.getValue().length;
       }
+      // The limits apply to all archives together, to bound the memory that they take.
       return remainingBytes < 0 || unpackedFiles.size() + archiveFiles.size() > TarArchive.FILES_MAX
           ? Map.of()
           : archiveFiles;

@@ -7,7 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the time and memory that rendering one Helm template file may use. A step is one evaluated
- * node or expression. Where the template line is unknown, errors are reported at line 1.
+ * node or expression. A {@code traced} value may be wrapped with its origins in values files.
+ *
+ * <p>Where the template line is unknown, errors are reported at line 1.
  */
 final class RenderBudget {
   /** Nodes and expressions evaluated for one template file. */
@@ -55,6 +57,7 @@ final class RenderBudget {
     long size =
         value instanceof String text ? text.length() : (long) ENTRY_SIZE * children(value).size();
     checkSize(size);
+    // A string that is composed of several values also stores the origin of each part.
     int partCount = traced instanceof Traced.Composed composed ? composed.parts().size() : 0;
     spend((size + (long) ENTRY_SIZE * partCount) / STEP_SIZE, 1);
   }

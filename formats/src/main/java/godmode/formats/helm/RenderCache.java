@@ -13,14 +13,18 @@ import java.util.function.Function;
 
 /** Reuses the output of a chart's templates if nothing that they can see has changed. */
 final class RenderCache {
+
+  /** The evaluation steps of all renderings so far. Charts are skipped once it exceeds a limit. */
   private final RepositorySnapshot snapshot;
+
   private final AtomicLong repositorySteps = new AtomicLong();
 
   /**
    * All that a rendering depends on, except the texts that it gets from {@code .Files}.
    *
    * @param lacksValues whether some of the release's values are not available
-   * @param values highest precedence first
+   * @param values the values files, highest precedence first
+   * @param parts the chart and its enabled subcharts
    */
   record Input(
       Environment environment,
@@ -33,8 +37,10 @@ final class RenderCache {
    * A chart or an enabled subchart.
    *
    * @param path Helm's path for its templates
+   * @param folder the chart's folder in the repository
    * @param definition its {@code Chart.yaml}, its values and its dependencies
-   * @param templates their texts by path
+   * @param templates the texts of its templates by path; empty for a file that cannot be read as
+   *     text
    * @param files the paths in {@code .Files}
    */
   record Part(
@@ -56,6 +62,7 @@ final class RenderCache {
       Map<String, String> filesRead,
       long characters) {}
 
+  /** A cached output, with the number of evaluation steps that rendering it took. */
   private record Entry(Output output, long steps) {}
 
   RenderCache(RepositorySnapshot snapshot) {
@@ -83,6 +90,10 @@ final class RenderCache {
     return entry.output();
   }
 
+  /**
+   * Whether a fresh rendering would give the same output: it would stay within the step limit, and
+   * the files that it read are unchanged.
+   */
   private boolean isValid(Entry entry) {
     return repositorySteps.get() + entry.steps() <= RenderBudget.STEPS_IN_ALL_MAX
         && entry.output().filesRead().entrySet().stream()

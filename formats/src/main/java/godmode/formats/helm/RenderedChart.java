@@ -5,12 +5,14 @@ import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 
 /**
- * What one chart deploys with one set of values.
+ * The Kubernetes objects that one Helm chart deploys with one set of values.
  *
- * @param folder of the chart; empty for the reviewed directory itself
- * @param documents what its templates render to, at the lines of the templates and with the origins
- *     of values
- * @param absent charts it depends on that are not in the repository
+ * @param folder the folder of the chart, relative to the analyzed directory; empty for that
+ *     directory itself
+ * @param environment the deployment environment, such as production, that the values are for
+ * @param documents the rendered YAML documents, whose nodes point to their template lines and to
+ *     the values that they were copied from
+ * @param absent the dependencies of the chart that are not in the repository
  */
 public record RenderedChart(
     String folder,

@@ -32,18 +32,29 @@ final class RenderedYamlParser {
   /** Unknown values under these keys are not reported. */
   private static final Set<String> METADATA_KEYS = Set.of("labels", "annotations", "namespace");
 
-  /** The kind of the document being read. */
+  /** The Kubernetes {@code kind} of the document being read. */
   private String kind = "";
 
   /** Whether the output is a values file, in which an unknown key could set any value. */
   private boolean isValues;
 
+  /** The path of the template. */
   private final String file;
+
+  /** The rendered output. */
   private final String text;
+
+  /** The spans of the output in order, each with the template position that produced it. */
   private final List<SourceMappedOutput.Segment> segments;
+
   private final boolean hasDoubts;
+
+  /** Finds the places in values files from which ranges of the output were copied. */
   private final TracedYaml traced;
+
+  /** Attributes text of a downloaded chart to the user's value that selected its branch. */
   private final DownloadedBranches branches;
+
   private final Set<ReadProblem> problems = new LinkedHashSet<>();
 
   RenderedYamlParser(String file, SourceMappedOutput output) {
@@ -59,7 +70,9 @@ final class RenderedYamlParser {
   List<ConfigNode> documents() {
     YamlFile yaml = YamlReader.read(SourceLocation.startOf(file), text);
     List<ReadProblem> yamlProblems = new ArrayList<>(yaml.problems());
-    // Helm takes the last of two equal keys, so only a forgotten separator is a problem.
+    // The notices are about repeated keys. Helm takes the last of two equal keys, so only a
+    // forgotten "---", which loses a document, is a problem. Output in doubt may hold both branches
+    // of a condition, and so may repeat keys.
     yaml.notices().stream()
         .filter(notice -> YamlReader.losesDocument(notice) && doubt(notice.at()).isEmpty())
         .forEach(yamlProblems::add);
@@ -79,7 +92,8 @@ final class RenderedYamlParser {
         reportUnresolved(document, "");
         documents.add(document);
       } else if (root.isMapping()) {
-        reportUnknown(templateLocation(root.place()), doubt, true);
+        // Only a mapping can be a Kubernetes object.
+        reportUnknown(templateLocation(root.place()), doubt, /* canHideComponent= */ true);
       }
     }
     return documents;
@@ -115,6 +129,8 @@ final class RenderedYamlParser {
     // An unreadable file is a problem of its own, so the values that it lacks are not reported
     // again.
     if (reason.cause() != UnresolvedReason.Cause.UNREADABLE_FILE) {
+      // The problem is only a detail if it cannot hide a component, or if objects of this kind
+      // neither run a component nor configure its replication and storage.
       problems.add(
           new ReadProblem(
               location,
@@ -125,11 +141,15 @@ final class RenderedYamlParser {
 
   /** Maps a tree to template locations and marks its unknown values as unresolved. */
   private ConfigNode toTemplateTree(ConfigNode node) {
+    // A marker in the text stands for a value that the renderer could not compute.
     if (node.isScalar() && UnknownValueMarkers.isIn(node.written())) {
+      // A URL of which only the credentials are unknown still names its host.
       Optional<String> address = UnknownValueMarkers.withoutCredentials(node.written());
       if (address.isPresent()) {
-        return ConfigNode.scalar(templateLocation(node.place()), address.get(), true);
+        return ConfigNode.scalar(templateLocation(node.place()), address.get(), /* quoted= */ true);
       }
+      // A quoted value in a values file is certainly a string. The tag lets the templates that
+      // later read it use its known parts.
       return ConfigNode.unresolved(
               templateLocation(node.place()),
               UnknownValueMarkers.shown(node.written()),
@@ -144,13 +164,14 @@ final class RenderedYamlParser {
       return ConfigNode.sequence(located(node.place()), items);
     }
     if (!node.isMapping()) {
-      List<Part> parts = node.isScalar() ? traced.partsOf(node) : List.of();
-      if (parts.isEmpty()) {
+      List<Part> copiedRanges = node.isScalar() ? traced.partsOf(node) : List.of();
+      // Text that the template writes itself has no origin in a values file.
+      if (copiedRanges.isEmpty()) {
         return ConfigTreeCopier.moved(node, this::templateLocation);
       }
       // Words are separate values in a script, a command line or a file of settings.
       boolean isOneValue = node.written().chars().noneMatch(Character::isWhitespace);
-      ValueOrigins origins = new ValueOrigins(node.written().length(), isOneValue, parts);
+      ValueOrigins origins = new ValueOrigins(node.written().length(), isOneValue, copiedRanges);
       return ConfigTreeCopier.moved(node, place -> templateLocation(place).with(origins));
     }
     List<ConfigNode.Entry> entries = new ArrayList<>();
@@ -158,7 +179,10 @@ final class RenderedYamlParser {
     for (ConfigNode.Entry entry : node.entries()) {
       if (UnknownValueMarkers.isIn(entry.key())) {
         unknownKeyReason = UnknownValueMarkers.reason(entry.key());
-        reportUnknown(templateLocation(entry.keyPlace()), unknownKeyReason.orElseThrow(), true);
+        reportUnknown(
+            templateLocation(entry.keyPlace()),
+            unknownKeyReason.orElseThrow(),
+            /* canHideComponent= */ true);
       } else {
         ConfigNode value = convertUnlessInDoubt(entry.value(), entry.keyPlace());
         SourceLocation keyLocation = located(entry.keyPlace());
@@ -172,6 +196,7 @@ final class RenderedYamlParser {
       }
     }
     SourceLocation mappingLocation = templateLocation(node.place());
+    // In a values file, the unknown key could be any key of this mapping.
     if (unknownKeyReason.isPresent() && isValues) {
       return ConfigNode.unresolved(mappingLocation, "", unknownKeyReason.get());
     }
@@ -200,6 +225,7 @@ final class RenderedYamlParser {
 
   /** Images and whole blocks can hide a component. Other unknown values are details. */
   private void reportUnresolved(ConfigNode node, String key) {
+    // An unresolved mapping or list has no text of its own, unlike an unresolved scalar.
     boolean isWholeBlock = node.written().isEmpty();
     // A random value, such as a generated password, is unknown by design.
     if (node.isUnresolved() && node.unresolvedReason().cause() != UnresolvedReason.Cause.CHANCE) {
@@ -208,6 +234,7 @@ final class RenderedYamlParser {
     }
     node.items().forEach(item -> reportUnresolved(item, key));
     for (ConfigNode.Entry entry : node.entries()) {
+      // The contents of a Secret are expected to be missing from the repository.
       boolean isSecretData =
           kind.equals("Secret") && Set.of("data", "stringData").contains(entry.key());
       if (!isSecretData && !METADATA_KEYS.contains(entry.key())) {
@@ -256,7 +283,8 @@ final class RenderedYamlParser {
       return SourceLocation.startOf(file);
     }
     SourceMappedOutput.Segment segment = enclosingSegment.get();
-    // The printed value of an expression maps to the expression as a whole.
+    // Literal template text "follows" the template character by character. The printed value of an
+    // expression does not, and maps to the expression as a whole.
     if (!segment.follows()) {
       return new SourceLocation(file, segment.line(), segment.column());
     }

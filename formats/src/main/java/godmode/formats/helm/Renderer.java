@@ -17,6 +17,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * Runs the templates of one chart. A value that is not in the repository is unknown, and so is all
  * that is computed from it. As in Go templates, {@code dot} is the current value, written {@code
  * .}.
+ *
+ * <p>A <i>doubt</i> is the reason why a span of output may be absent: it was rendered under an
+ * unknown condition. A value may be wrapped in {@link Traced}, which records its origin in a values
+ * file.
  */
 final class Renderer {
 
@@ -68,6 +72,7 @@ final class Renderer {
     }
 
     void assign(String name, Object value) {
+      // A variable that was never declared ends up in the outermost scope.
       if (variables.containsKey(name) || outer.isEmpty()) {
         variables.put(name, value);
       } else {
@@ -133,11 +138,13 @@ final class Renderer {
 
   private Object text(List<TemplateNode> nodes, Object dot, SourceMappedOutput output) {
     if (++callDepth > CALLS_MAX) {
+      // The line is not known here, so the error is reported at line 1.
       throw new InvalidTemplateException("named templates call each other endlessly", 1);
     }
     run(nodes, dot, rootScope(dot), output);
     callDepth--;
-    // A text holds both branches of an unknown condition, and no doubt about them.
+    // The output holds both branches of an unknown condition, but the returned string cannot record
+    // which spans are in doubt.
     Optional<UnresolvedReason> doubt =
         output.pieces().stream()
             .map(SourceMappedOutput.Segment::doubt)
@@ -203,6 +210,7 @@ final class Renderer {
       return UnknownValueMarkers.of(unknown);
     }
     if (TemplateValueOperations.isNothing(value)) {
+      // An unset field, such as .Values.host, may be supplied at installation, so it is unknown.
       return isField(expression)
           ? UnknownValueMarkers.of(new Unknown(shown(expression) + " has no value in the chart"))
           : "";
@@ -224,6 +232,7 @@ final class Renderer {
     step(choice.line());
     Object condition = condition(choice.condition(), dot, scope);
     Scope inner = new Scope(Optional.of(scope));
+    // The name is that of the variable in "if $x := ...".
     if (!choice.name().isEmpty()) {
       inner.declare(choice.name(), condition);
     }
@@ -234,6 +243,7 @@ final class Renderer {
       Flow flow = run(branch, dot, inner, output);
       // Only the file's own output is mapped to locations; a named template yields a plain text.
       if (callDepth == 0 && output.length() > start) {
+        // Findings about the branch can then cite the value that selected it.
         decidingValue(choice.condition(), condition, dot, scope)
             .ifPresent(value -> output.decidedBy(value, start));
       }
@@ -275,9 +285,11 @@ final class Renderer {
         value = value(path, dot, scope);
       }
     }
+    // Only a value that is copied from one place in a values file has a location.
     return value instanceof Traced.Written written ? Optional.of(written.at()) : Optional.empty();
   }
 
+  /** Whether a block may span lines: it has a line break, or an action whose output might. */
   private static boolean hasLines(List<TemplateNode> nodes) {
     return nodes.stream()
         .anyMatch(node -> !(node instanceof TemplateNode.Text text) || text.text().contains("\n"));
@@ -287,6 +299,7 @@ final class Renderer {
     step(with.line());
     Object value = condition(with.value(), dot, scope);
     Scope inner = new Scope(Optional.of(scope));
+    // The name is that of the variable in "with $x := ...".
     if (!with.name().isEmpty()) {
       inner.declare(with.name(), value);
     }
@@ -305,6 +318,7 @@ final class Renderer {
       TemplateNode.Range range, Object dot, Scope scope, SourceMappedOutput output) {
     step(range.line());
     Object value = Traced.plain(value(range.value(), dot, scope));
+    // The items are unknown, so the body is rendered once, as output that may be absent.
     if (unknown(value).isPresent()) {
       UnresolvedReason previousDoubt = output.doubt(unknown(value).get().reason());
       run(range.body(), value, new Scope(Optional.of(scope)), output);
@@ -373,6 +387,7 @@ final class Renderer {
   }
 
   private Object value(Expression expression, Object dot, Scope scope) {
+    // Expressions have no line, so an exceeded limit is reported at line 1.
     step(1);
     if (expression instanceof Expression.Literal literal) {
       return literal.value();
@@ -392,6 +407,7 @@ final class Renderer {
     if (expression instanceof Expression.Piped piped) {
       return piped(piped, dot, scope);
     }
+    // The only remaining kind of expression is the dot.
     return dot;
   }
 
@@ -406,6 +422,7 @@ final class Renderer {
         arguments.addAll(pipedArguments);
         result = method(method.target(), arguments, dot, scope);
       } else if (stage instanceof Expression.Path path) {
+        // A path such as .Files.Get is a method that takes the piped value.
         result = method(path, pipedArguments, dot, scope);
       } else {
         return new Unknown("a pipe ends without a function");
@@ -426,6 +443,7 @@ final class Renderer {
     List<Object> argumentValues = values(arguments, dot, scope);
     argumentValues.addAll(pipedArguments);
     boolean hasMessage = function.equals("fail") || function.equals("required");
+    // The message is the first argument. Without written arguments, it comes from the pipe.
     if (hasMessage
         && !argumentValues.isEmpty()
         && (arguments.isEmpty() || !(arguments.get(0) instanceof Expression.Literal))) {
