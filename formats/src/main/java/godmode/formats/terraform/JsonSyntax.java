@@ -62,23 +62,26 @@ final class JsonSyntax {
         .orElse(Body.EMPTY);
   }
 
-  /** Descends one JSON object for each label, as in {@code "resource": {"type": {"name": {}}}}. */
+  /**
+   * Descends one JSON object for each label, as in {@code "resource": {"type": {"name": {}}}}. A
+   * list holds several blocks. The key of {@code lastKeyEntry} becomes the location of the block.
+   */
   private static void collectBlocks(
       String type,
       List<String> labels,
-      ConfigNode.Entry entry,
+      ConfigNode.Entry lastKeyEntry,
       ConfigNode node,
-      List<Body.Block> into) {
+      List<Body.Block> blocks) {
     if (node.isSequence()) {
-      node.items().forEach(item -> collectBlocks(type, labels, entry, item, into));
+      node.items().forEach(item -> collectBlocks(type, labels, lastKeyEntry, item, blocks));
     } else if (labels.size() == LABEL_COUNTS.getOrDefault(type, 0)) {
       Body body = type.equals("variable") ? variable(node) : body(node, JsonSyntax::expression);
-      into.add(new Body.Block(type, labels, entry.keyPlace(), body));
+      blocks.add(new Body.Block(type, labels, lastKeyEntry.keyPlace(), body));
     } else {
       for (ConfigNode.Entry labelEntry : node.entries()) {
         List<String> extendedLabels = new ArrayList<>(labels);
         extendedLabels.add(labelEntry.key());
-        collectBlocks(type, extendedLabels, labelEntry, labelEntry.value(), into);
+        collectBlocks(type, extendedLabels, labelEntry, labelEntry.value(), blocks);
       }
     }
   }
@@ -102,6 +105,8 @@ final class JsonSyntax {
     List<Body.Attribute> attributes = new ArrayList<>();
     List<Body.Block> blocks = new ArrayList<>();
     for (ConfigNode.Entry entry : node.entries()) {
+      // A dynamic block generates nested blocks, and is the one kind that is known without a
+      // schema.
       if (entry.key().equals("dynamic")) {
         for (ConfigNode.Entry dynamicEntry : entry.value().entries()) {
           blocks.add(dynamic(dynamicEntry, reader));

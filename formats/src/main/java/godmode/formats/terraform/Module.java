@@ -26,6 +26,8 @@ final class Module {
   final Map<String, Body.Block> variables = new LinkedHashMap<>();
   final Map<String, Expression> locals = new LinkedHashMap<>();
   final Map<String, Body.Block> outputs = new LinkedHashMap<>();
+
+  /** The {@code module} blocks, by name. */
   final Map<String, Body.Block> calls = new LinkedHashMap<>();
 
   /** Resources by {@code type.name}, and data sources by {@code data.type.name}. */
@@ -34,7 +36,10 @@ final class Module {
   /** The configurations of the AWS provider, by {@code aws} or {@code aws.alias}. */
   final Map<String, Body.Block> awsProviders = new LinkedHashMap<>();
 
-  /** Its blocks of the {@link StateBlocks#TYPES}. */
+  /**
+   * The blocks that concern Terraform's state, such as {@code moved}, {@code removed}, {@code
+   * import} and the one with the backend.
+   */
   final List<Body.Block> stateBlocks = new ArrayList<>();
 
   /** For the module that only calls the source of a Terragrunt unit, the address of that call. */
@@ -86,7 +91,8 @@ final class Module {
         case "resource" -> resources.merge(name + "." + block.label(1), block, Module::overridden);
         case "data" ->
             resources.merge("data." + name + "." + block.label(1), block, Module::overridden);
-        case "locals" -> block.body().attributes().forEach(a -> locals.put(a.name(), a.value()));
+        case "locals" ->
+            block.body().attributes().forEach(local -> locals.put(local.name(), local.value()));
         case "provider" -> {
           if (name.equals(ProviderRegions.AWS)) {
             String alias = constant(block, "alias").map(it -> "." + it).orElse("");

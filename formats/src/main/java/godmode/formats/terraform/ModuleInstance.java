@@ -22,9 +22,23 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** One use of a module. Each variable, local, resource and output is evaluated once, on demand. */
+/**
+ * One use of a module. Each variable, local, resource and output is evaluated once, on demand.
+ *
+ * <p>A stack is a root module with all that it calls. An installed module is a remote one whose
+ * files have been downloaded.
+ */
 final class ModuleInstance implements Scope {
-  /** What all modules of one stack share. */
+
+  /**
+   * What all modules of one stack share.
+   *
+   * @param invocation how Terraform is run: its folder, variables and workspace
+   * @param workspaces learns the names of the workspaces from expressions that use the current one
+   * @param resources collects the evaluated resource instances
+   * @param disabled collects the resources and module calls that have no instances
+   * @param state collects the blocks that concern Terraform's state, such as {@code moved}
+   */
   record Run(
       Invocation invocation,
       ModuleResolver resolver,
@@ -45,7 +59,11 @@ final class ModuleInstance implements Scope {
   /** The call in the repository's own files through which an installed module is reached. */
   private record OwnCall(String address, SourceLocation at) {}
 
-  /** The instances of a local module call. */
+  /**
+   * The instances of a call of a module whose files are available.
+   *
+   * @param repetition the evaluated {@code count} or {@code for_each} of the call
+   */
   private record Children(CountAndForEach repetition, List<ModuleInstance> instances) {}
 
   /** What a module instance costs, so that a tree of empty modules is limited, too. */
@@ -53,14 +71,24 @@ final class ModuleInstance implements Scope {
 
   private final Run run;
   private final Module module;
+
+  /** Gives the value that the caller passes for a variable, by the variable's name. */
   private final Function<String, Optional<Value>> inputs;
+
+  /**
+   * What precedes the addresses of its resources, such as {@code module.db[0].}; empty at the root.
+   */
   private final String addressPrefix;
+
+  /** The number of module calls above it. */
   private final int depth;
 
   /** The addresses of the enclosing module calls whose number of instances is unknown. */
   private final Set<String> conditions;
 
+  /** Present if this module is installed, or is called by one that is. */
   private final Optional<OwnCall> ownCall;
+
   private final ProviderRegions regions;
   private final Evaluator evaluator;
   private final FileFunctions fileFunctions;
@@ -68,7 +96,15 @@ final class ModuleInstance implements Scope {
   private final Map<String, Optional<Children>> childrenByCall = new HashMap<>();
 
   ModuleInstance(Run run, Module root, Function<String, Optional<Value>> inputs) {
-    this(run, root, inputs, "", 0, Set.of(), Optional.empty(), Optional.empty());
+    this(
+        run,
+        root,
+        inputs,
+        /* addressPrefix= */ "",
+        /* depth= */ 0,
+        /* conditions= */ Set.of(),
+        /* ownCall= */ Optional.empty(),
+        /* passedRegions= */ Optional.empty());
   }
 
   private ModuleInstance(
@@ -101,6 +137,7 @@ final class ModuleInstance implements Scope {
     run.state().add(module, addressPrefix);
     module.resources.forEach(
         (name, block) -> {
+          // A data source creates nothing, so it is evaluated only if something refers to it.
           if (block.type().equals("resource")) {
             resource(name, Span.at(block.at()));
           }
@@ -134,7 +171,8 @@ final class ModuleInstance implements Scope {
               name.matches("workspace|env") ? workspace(at) : resource(reference, at);
           default -> resource(reference, at);
         };
-    // The five parts of data.terraform_remote_state.NAME.outputs.OUTPUT.
+    // Matches the five parts of data.terraform_remote_state.NAME.outputs.OUTPUT. The value must be
+    // that data source itself, and not a placeholder for one that is not declared.
     boolean isRemoteOutput =
         reference.startsWith("data.terraform_remote_state.")
             && path.size() > 4
@@ -202,6 +240,7 @@ final class ModuleInstance implements Scope {
 
   /** A sensitive value is dropped where it enters, so that nothing can print it. */
   private static Value concealIfSensitive(Body.Block declaration, Span at, Value value) {
+    // Null holds no secret, and must stay comparable with null.
     return Module.constant(declaration, "sensitive").equals(Optional.of("true")) && !value.isNull()
         ? value.concealed(at, declaration.label(0) + " is sensitive")
         : value;
@@ -222,9 +261,15 @@ final class ModuleInstance implements Scope {
     return evaluateOnce(reference, at, () -> instantiate(type, reference, block));
   }
 
+  /**
+   * Evaluates a call of a module whose files are not available as one resource, whose type is the
+   * module's source.
+   */
   private Value remoteModule(Body.Block call, Span at) {
     String reference = "module." + call.label(0);
     RemoteModule remote = run.resolver().remote(call, inOwnFiles(call.at()));
+    // A module is withheld if the lock file pins it but its download cannot be read. Its resources
+    // are then unknown.
     if (!Module.isLocal(call) && run.resolver().isWithheld(remote)) {
       noteUndetermined(reference, call);
       return Value.unknown(at, reference + " was not read");
@@ -245,6 +290,7 @@ final class ModuleInstance implements Scope {
       // The outputs of a module have nothing to do with its arguments of the same name.
       Map<String, Value> visibleAttributes =
           new LinkedHashMap<>(block.type().equals("module") ? Map.of() : attributes);
+      // This data source only renders a template, so its result can be computed without a provider.
       if (type.equals("data.template_file")) {
         fileFunctions
             .rendered(Value.map(Span.at(block.at()), attributes))
@@ -271,7 +317,7 @@ final class ModuleInstance implements Scope {
         inOwnFiles(block.at()),
         relocatedAttributes,
         undecidedConditions,
-        Map.of(),
+        /* computed= */ Map.of(),
         ownCall.map(OwnCall::address),
         lifecycle);
   }
@@ -291,6 +337,7 @@ final class ModuleInstance implements Scope {
     return ownCall.map(OwnCall::at).orElse(at);
   }
 
+  /** Records a block whose {@code count} or {@code for_each} is unknown or yields no instance. */
   private void noteMissingInstances(
       CountAndForEach repetition, String type, String name, Body.Block block) {
     if (!repetition.isCertain()) {
@@ -298,7 +345,8 @@ final class ModuleInstance implements Scope {
     }
     // A published module switches off most of its resources, which is nothing to report.
     if (repetition.instances().isEmpty() && ownCall.isEmpty()) {
-      run.disabled().add(resource(type, addressPrefix + name, block, Map.of(), conditions));
+      run.disabled()
+          .add(resource(type, addressPrefix + name, block, /* attributes= */ Map.of(), conditions));
     }
   }
 
@@ -307,13 +355,20 @@ final class ModuleInstance implements Scope {
         .addUndetermined(new StateHandling.Address(addressPrefix + name, inOwnFiles(block.at())));
   }
 
+  /**
+   * The enclosing conditions, with the block's own address added if its number of instances is
+   * unknown.
+   */
   private Set<String> conditions(CountAndForEach repetition, String reference) {
     return repetition.isCertain()
         ? conditions
         : Resource.with(conditions, addressPrefix + reference);
   }
 
-  /** Evaluates only the output that is asked for: modules may use each other's outputs. */
+  /**
+   * Evaluates only the output that is asked for, because modules may use each other's outputs. If
+   * {@code output} names none, all are evaluated.
+   */
   private Value moduleCall(String name, String output, Span at) {
     Body.Block call = module.calls.get(name);
     if (call == null) {
@@ -409,6 +464,8 @@ final class ModuleInstance implements Scope {
               address + ".",
               depth + 1,
               conditions(repetition, "module." + call.label(0)),
+              // A module has an origin if it is installed; the outermost call that leads to one is
+              // kept.
               ownCall.or(() -> called.origin.map(unused -> new OwnCall(address, call.at()))),
               Optional.of(regions.passedBy(call, called))));
     }
@@ -429,6 +486,7 @@ final class ModuleInstance implements Scope {
   public Optional<Value> call(String function, List<Value> arguments, Span at) {
     // A path that depends on the workspace, such as "${terraform.workspace}.yaml", reveals the
     // names of the workspaces through the files that fit it.
+    // This covers the functions file() and templatefile().
     if (function.endsWith("file") && !arguments.isEmpty() && !arguments.get(0).isKnown()) {
       Value path = arguments.get(0);
       FileFunctions.resolve(run.rootModule(), path.partialText())

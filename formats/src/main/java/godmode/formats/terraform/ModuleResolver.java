@@ -12,6 +12,7 @@ import java.util.Set;
 /**
  * Finds the module that a call means.
  *
+ * @param store holds the downloaded remote modules
  * @param rootFolder the root module or Terragrunt unit in which Terraform is started
  */
 record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder) {
@@ -42,10 +43,9 @@ record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder
         .or(
             () ->
                 ownCopy(remote)
-                    // A folder of the repository stands in for the remote module only if the
-                    // repository's own
-                    // code calls it from another folder, and it declares every argument of the
-                    // call.
+                    // A folder of the repository stands in for the remote module only if the caller
+                    // is not itself downloaded and lies in another folder, and the folder declares
+                    // every argument of the call.
                     .filter(copy -> caller.origin.isEmpty() && !copy.folder.equals(caller.folder))
                     .filter(copy -> copy.variables.keySet().containsAll(arguments)));
   }
@@ -54,6 +54,10 @@ record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder
     return isDetermined(remote) ? store.find(remote) : Optional.empty();
   }
 
+  /**
+   * Whether the store should hold the module but cannot provide it, as when a locked download is
+   * missing. No other folder may then stand in for it.
+   */
   boolean isWithheld(RemoteModule remote) {
     return isDetermined(remote) && store.withholds(remote);
   }
@@ -80,6 +84,12 @@ record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder
     collectRemote(root, Optional.empty(), new HashSet<>(), into);
   }
 
+  /**
+   * Collects recursively.
+   *
+   * @param ownCall if the module is downloaded, the call in the repository's own files that leads
+   *     to it
+   */
   private void collectRemote(
       Module module,
       Optional<SourceLocation> ownCall,
@@ -90,6 +100,7 @@ record ModuleResolver(TerraformFiles files, ModuleStore store, String rootFolder
     }
     for (Body.Block call : module.calls.values()) {
       SourceLocation at = ownCall.orElse(call.at());
+      // An empty source is a computed one, which cannot be looked up.
       if (!Module.isLocal(call) && !Module.source(call).isEmpty()) {
         into.add(remote(call, at));
       }

@@ -41,6 +41,11 @@ final class PlanReader {
    */
   private record Configured(ConfigNode module, String prefix, Optional<Call> call) {}
 
+  /**
+   * A module call.
+   *
+   * @param arguments the expressions that it passes, by variable name
+   */
   private record Call(ConfigNode arguments, Configured caller) {}
 
   private final EvaluationBudget budget;
@@ -81,7 +86,9 @@ final class PlanReader {
           .or(() -> root.get("values.root_module"))
           .ifPresent(this::collect);
       root.get("configuration.root_module")
-          .ifPresent(module -> index(new Configured(module, "", Optional.empty())));
+          .ifPresent(
+              module ->
+                  index(new Configured(module, /* prefix= */ "", /* call= */ Optional.empty())));
     }
     List<Resource> resources = plannedResources.stream().map(this::resource).toList();
     return new Stack(
@@ -105,7 +112,9 @@ final class PlanReader {
       if (resource.text("mode").orElse("managed").equals("managed")) {
         String address = resource.text("address").orElse("");
         plannedResources.add(resource);
-        instances.computeIfAbsent(withoutIndexes(address), k -> new ArrayList<>()).add(address);
+        instances
+            .computeIfAbsent(withoutIndexes(address), unused -> new ArrayList<>())
+            .add(address);
       }
     }
     items(module, "child_modules").forEach(this::collect);
@@ -145,21 +154,24 @@ final class PlanReader {
                 .at("values")
                 .map(values -> value(values, sensitive).entries())
                 .orElse(Map.of()));
-    Map.Entry<ConfigNode, Configured> configured = expressions.get(withoutIndexes(address));
+    Map.Entry<ConfigNode, Configured> argumentsAndModule = expressions.get(withoutIndexes(address));
     Map<String, Value> computed = new LinkedHashMap<>();
-    if (configured != null) {
+    // A state has no configuration, so all its values count as written.
+    if (argumentsAndModule != null) {
       Span at = Span.at(resource.place());
       // The planned values that the configuration does not set were filled in by the provider.
       computed.putAll(attributes);
-      attributes = writtenAttributes(attributes, List.of(configured.getKey()));
+      attributes = writtenAttributes(attributes, List.of(argumentsAndModule.getKey()));
       computed.keySet().removeAll(attributes.keySet());
-      for (ConfigNode.Entry argument : configured.getKey().entries()) {
+      for (ConfigNode.Entry argument : argumentsAndModule.getKey().entries()) {
         // Terraform treats an argument that is null as omitted.
         if (isNull(argument.value())) {
           continue;
         }
+        // Each target is an empty value that only carries a reference to one resource instance.
         List<Value> targets = new ArrayList<>();
-        for (String target : targets(argument.value(), configured.getValue()).references()) {
+        for (String target :
+            targets(argument.value(), argumentsAndModule.getValue()).references()) {
           nearestInstances(target, address)
               .forEach(instance -> targets.add(Value.nothing(at).ofResource(instance)));
         }
@@ -173,10 +185,10 @@ final class PlanReader {
         address,
         resource.place(),
         attributes,
-        Set.of(),
+        /* conditions= */ Set.of(),
         computed,
-        Optional.empty(),
-        Map.of());
+        /* installedBy= */ Optional.empty(),
+        /* lifecycle= */ Map.of());
   }
 
   /**
@@ -195,10 +207,10 @@ final class PlanReader {
                   .toList();
           List<ConfigNode> nestedBlocks =
               expressions.stream().flatMap(expression -> expression.items().stream()).toList();
-          boolean isBlocks =
+          boolean isListOfBlocks =
               !value.items().isEmpty() && value.items().stream().allMatch(Value::isMap);
           // If the counts differ, some blocks are dynamic, and their arguments are not listed.
-          if (isBlocks && nestedBlocks.size() == value.items().size()) {
+          if (isListOfBlocks && nestedBlocks.size() == value.items().size()) {
             List<Value> items =
                 value.items().stream()
                     .map(
@@ -207,7 +219,7 @@ final class PlanReader {
                                 block.span(), writtenAttributes(block.entries(), nestedBlocks)))
                     .toList();
             attributes.put(name, Value.list(value.span(), items));
-          } else if (isBlocks || !expressions.isEmpty()) {
+          } else if (isListOfBlocks || !expressions.isEmpty()) {
             attributes.put(name, value);
           }
         });
@@ -218,7 +230,11 @@ final class PlanReader {
     return expression.at("constant_value").filter(ConfigNode::isNull).isPresent();
   }
 
-  /** A value without the parts that the plan marks as sensitive. */
+  /**
+   * A value without the parts that the plan marks as sensitive.
+   *
+   * @param sensitive a tree of the same shape, with {@code true} for each sensitive part
+   */
   static Value value(ConfigNode node, Optional<ConfigNode> sensitive) {
     Span at = Span.at(node.place());
     if (!node.isNull() && sensitive.flatMap(ConfigNode::flag).orElse(false)) {
@@ -226,7 +242,8 @@ final class PlanReader {
     } else if (node.isMapping()) {
       Map<String, Value> entries = new LinkedHashMap<>();
       for (ConfigNode.Entry entry : node.entries()) {
-        entries.put(entry.key(), value(entry.value(), sensitive.flatMap(s -> s.at(entry.key()))));
+        entries.put(
+            entry.key(), value(entry.value(), sensitive.flatMap(marks -> marks.at(entry.key()))));
       }
       return Value.map(at, entries);
     } else if (!node.isSequence()) {

@@ -19,7 +19,8 @@ final class PlannedDeletions {
     for (ConfigNode entry : items(plan, "resource_changes")) {
       List<String> actions =
           items(entry, "change.actions").stream().map(ConfigNode::written).toList();
-      // A deposed object has been replaced already, and only waits for its deletion.
+      // A data source, whose mode is not "managed", deletes nothing. A deposed object has been
+      // replaced already, and only waits for its deletion.
       if (actions.contains("delete")
           && entry.text("mode").orElse("managed").equals("managed")
           && entry.at("deposed").isEmpty()) {
@@ -63,6 +64,6 @@ final class PlannedDeletions {
         entry.text("address").orElse(""),
         entry.place(),
         attributes,
-        Set.of());
+        /* conditions= */ Set.of());
   }
 }

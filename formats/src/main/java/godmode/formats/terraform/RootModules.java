@@ -20,7 +20,7 @@ final class RootModules {
    * Returns the root modules. A module is a root unless another one calls it or Terragrunt applies
    * it. An example that calls a module of the repository is left out, because the called module is
    * reviewed itself. An uncalled module in a library folder, such as {@code modules/}, counts as
-   * unused if the repository calls its other modules.
+   * unused if the repository calls its other modules. Tests and documentation are left out too.
    */
   static List<Module> in(TerraformFiles files, List<TerragruntUnit> units) {
     return new RootModules(files).find(units);
@@ -43,6 +43,7 @@ final class RootModules {
       calledFolders.add(unit.file().folder());
       for (Module module : unit.localModule(files).stream().toList()) {
         calledFolders.add(module.folder);
+        // A Terragrunt unit with a source calls that module, just as a module block does.
         callsLibrary |= isDeployment(unit.file().folder()) && unit.source().isPresent();
       }
     }
@@ -69,6 +70,7 @@ final class RootModules {
             .distinct()
             .flatMap(folder -> files.module(folder).stream())
             .toList();
+    // The module at the top of the repository has no siblings.
     boolean isUnused =
         !module.folder.isEmpty()
             && calledSiblings.size() > 1
@@ -84,7 +86,7 @@ final class RootModules {
       String message =
           "no module calls this one, so it is not reviewed; if it is applied on its own, give it a"
               + " .tfvars file, or review its folder alone";
-      files.problems().accept(new ReadProblem(module.at, message, true));
+      files.problems().accept(new ReadProblem(module.at, message, /* isDetail= */ true));
     }
     return isUnused;
   }

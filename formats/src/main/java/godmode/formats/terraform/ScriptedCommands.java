@@ -27,6 +27,7 @@ final class ScriptedCommands {
    * @param scriptFolder the folder of the file that holds the command
    * @param directory the working directory; empty if the script names none
    * @param variableFiles the paths of the files; later ones win
+   * @param workspace the Terraform workspace, if an Atlantis project names one
    */
   record Command(
       String scriptFolder,
@@ -77,11 +78,14 @@ final class ScriptedCommands {
       Pattern.compile("(?i)(terraform[-_]|tf[-_]?)?vars?[-_]?files?");
 
   private final SourceFile file;
+
+  /** Collects the commands of all files. */
   private final Set<Command> commands;
 
   /** The variables of the script that stand for one path. */
   private final Map<String, String> pathsByVariable = new HashMap<>();
 
+  /** The workspace of the Atlantis project that is being read. */
   private Optional<String> workspace = Optional.empty();
 
   private ScriptedCommands(SourceFile file, Set<Command> commands) {
@@ -120,7 +124,7 @@ final class ScriptedCommands {
               }
             });
     if (!FileTypes.isYaml(file.path())) {
-      readScript(text, "");
+      readScript(text, /* startDirectory= */ "");
       return;
     }
     for (ConfigNode root : YamlReader.probe(file).roots()) {
@@ -131,7 +135,7 @@ final class ScriptedCommands {
             .items()
             .forEach(project -> readAtlantisProject(project, root));
       } else {
-        readPipeline(root, "");
+        readPipeline(root, /* inheritedDirectory= */ "");
       }
     }
   }

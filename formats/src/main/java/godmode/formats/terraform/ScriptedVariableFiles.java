@@ -62,13 +62,16 @@ final class ScriptedVariableFiles {
    * exactly one, they go to each candidate that they fit.
    */
   private void assign(Command command, Collection<Module> roots) {
+    // The roots that the directory may mean, each with the values that the script's variables then
+    // have.
     Map<Module, Map<String, String>> namedRoots = rootsInDirectory(command, roots);
-    boolean isExact = namedRoots.size() == 1;
+    boolean isRootCertain = namedRoots.size() == 1;
     for (Module root : namedRoots.isEmpty() ? roots : namedRoots.keySet()) {
       for (Choice choice :
-          choices(command, root, namedRoots.getOrDefault(root, Map.of()), isExact)) {
-        if (isExact
-            || choice.files().stream().anyMatch(file -> fits(root, file, !namedRoots.isEmpty()))) {
+          choices(command, root, namedRoots.getOrDefault(root, Map.of()), isRootCertain)) {
+        if (isRootCertain
+            || choice.files().stream()
+                .anyMatch(file -> fits(root, file, /* isInDirectory= */ !namedRoots.isEmpty()))) {
           List<String> key =
               new ArrayList<>(choice.files().stream().map(SourceFile::path).toList());
           command.workspace().ifPresent(key::add);
@@ -86,6 +89,7 @@ final class ScriptedVariableFiles {
    */
   private boolean fits(Module root, SourceFile file, boolean isInDirectory) {
     long declaredCount = root.declared(files.variables(file));
+    // A root in a folder such as "prod" never takes the file of another environment.
     return (isInDirectory
             ? declaredCount > 0
             : 2 * declaredCount > files.variables(file).given().size())
@@ -117,6 +121,7 @@ final class ScriptedVariableFiles {
             .results()
             .map(name -> name.group(1))
             .toList();
+    // A path that is empty or has very many variables says too little to search for it.
     if (directorySuffix.isEmpty()
         || placeholderNames.size() > VariableFilePattern.PLACEHOLDERS_MAX) {
       return variablesByRoot;
@@ -140,7 +145,7 @@ final class ScriptedVariableFiles {
 
   /** A path that matches no file is passed over: files with secrets are not committed. */
   private List<Choice> choices(
-      Command command, Module root, Map<String, String> variables, boolean isExact) {
+      Command command, Module root, Map<String, String> variables, boolean isRootCertain) {
     List<Choice> choices = List.of(new Choice(List.of(), variables));
     for (String path : command.variableFiles()) {
       VariableFilePattern pattern =
@@ -148,11 +153,14 @@ final class ScriptedVariableFiles {
       List<Match> nearbyMatches = pattern.from(root.folder, command.scriptFolder());
       // CI actions take paths from the top of the repository, which is tried for a certain root
       // only.
-      List<Match> matches = nearbyMatches.isEmpty() && isExact ? pattern.fromTop() : nearbyMatches;
+      List<Match> matches =
+          nearbyMatches.isEmpty() && isRootCertain ? pattern.fromTop() : nearbyMatches;
       List<Choice> nextChoices = new ArrayList<>();
       for (Choice choice : choices) {
         List<Choice> extended =
             matches.stream()
+                // A file that the path names literally always counts; one found through a variable
+                // must be plausible.
                 .filter(
                     match ->
                         match.variables().isEmpty() || mayBeChosen(match.file(), root, command))
@@ -165,7 +173,11 @@ final class ScriptedVariableFiles {
     return choices.stream().filter(choice -> !choice.files().isEmpty()).toList();
   }
 
-  /** {@code <STAGE>.tfvars} does not mean a template, or a file that is loaded anyway. */
+  /**
+   * Whether a path such as {@code <STAGE>.tfvars} may mean this file. It does not mean a template,
+   * a test, a backend configuration, a file that is loaded anyway, or one that sets no variable of
+   * the root.
+   */
   private boolean mayBeChosen(SourceFile file, Module root, Command command) {
     boolean isLoadedAnyway =
         (file.folder().equals(root.folder) && TerraformFiles.isAutomatic(file.name()))

@@ -51,6 +51,7 @@ final class Scripts {
    * asking for the text of a binary file lists that file as unread.
    */
   private static boolean isExtensionlessScript(SourceFile file) {
+    // A file whose bytes cannot be read is kept, so that asking for its text reports it.
     return !file.name().contains(".")
         && file.bytes()
             .map(bytes -> bytes.length > 1 && bytes[0] == '#' && bytes[1] == '!')

@@ -11,6 +11,7 @@ import java.util.List;
  * @param path the folder of a root module or Terragrunt unit, or the file of a plan or template
  * @param rootModule the folder at which the relative paths in its arguments begin
  * @param disabled resources and module calls without instances; they have no attributes
+ * @param state what its files say about existing resources, such as the backend and moved blocks
  */
 public record Stack(
     String path,

@@ -43,6 +43,8 @@ final class StackEvaluator {
       Workspaces workspaces = new Workspaces();
       // The first evaluation also finds the workspace names that the configuration refers to.
       Optional<Stack> firstStack = evaluate(invocation, workspaces);
+      // One invocation becomes one for each workspace found. The first result is reused for the
+      // workspace with which it was evaluated.
       for (Invocation inWorkspace : workspaces.replace(invocation)) {
         (inWorkspace.workspace().equals(invocation.workspace())
                 ? firstStack
@@ -57,7 +59,8 @@ final class StackEvaluator {
     ModuleResolver resolver = new ModuleResolver(files, store, invocation.folder());
     List<RemoteModule> remoteModules = new ArrayList<>();
     resolver.collectRemote(invocation.root(), remoteModules);
-    // Tries the installed modules first, and falls back to the repository's own files below.
+    // If any remote module is downloaded, or is locked but unreadable ("withheld"), the store is
+    // tried first. The fallback below uses only the repository's own files.
     if (remoteModules.stream()
         .anyMatch(module -> resolver.isWithheld(module) || resolver.stored(module).isPresent())) {
       Optional<Stack> withInstalledModules =
@@ -67,7 +70,7 @@ final class StackEvaluator {
         return withInstalledModules.map(stack -> withUnknownStage(stack, invocation, resolver));
       }
       String message = "the installed modules need too many evaluation steps and were not read";
-      files.problems().accept(new ReadProblem(invocation.root().at, message, true));
+      files.problems().accept(new ReadProblem(invocation.root().at, message, /* isDetail= */ true));
     }
     ModuleResolver localResolver = new ModuleResolver(files, ModuleStore.NONE, invocation.folder());
     return budgets
@@ -105,8 +108,8 @@ final class StackEvaluator {
             resolver,
             workspaces,
             budget,
-            new ArrayList<>(),
-            new ArrayList<>(),
+            /* resources= */ new ArrayList<>(),
+            /* disabled= */ new ArrayList<>(),
             new StateBlocks());
     ModuleInstance root =
         new ModuleInstance(
