@@ -16,7 +16,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the environments of roots that neither a folder nor a variable file names. */
+/**
+ * Finds the environments of root modules that neither a folder nor a variable file names. An
+ * invocation is one way of running Terraform on a root, and a stage is an environment with a usual
+ * name, such as {@code prod}.
+ */
 final class StageVariables {
   /** What variables and locals that hold the environment are usually called. */
   static final List<String> NAMES =
@@ -39,6 +43,7 @@ final class StageVariables {
     boolean hasSeveralStages =
         invocations.stream()
                 .map(it -> isUnnamed(it) ? ownStage(it) : it.environment())
+                // The default environment stands for "no name is known".
                 .filter(environment -> !environment.equals(Environment.DEFAULT))
                 .distinct()
                 .count()
@@ -83,6 +88,7 @@ final class StageVariables {
   private static List<Invocation> perBackend(
       Invocation invocation, Map<String, List<SourceFile>> backendFilesByFolder) {
     Optional<Body.Block> stageVariable =
+        // The variable must be one that nothing sets: neither an input nor a default.
         NAMES.stream()
             .filter(name -> invocation.inputs().get(name).isEmpty())
             .map(invocation.root().variables::get)
@@ -107,6 +113,7 @@ final class StageVariables {
     }
     Map<Environment, Invocation> byEnvironment = new LinkedHashMap<>();
     for (String name : backendNames) {
+      // The value is not written at the variable's declaration, so no fix may edit it there.
       Value value = Value.of(Span.at(stageVariable.get().at()), name).asComputed();
       Inputs inputs =
           new Inputs(Map.of(stageVariable.get().label(0), Inputs.literal(value)), Optional.empty());

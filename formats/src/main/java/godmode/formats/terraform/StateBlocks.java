@@ -30,14 +30,24 @@ final class StateBlocks {
       Set.of("bucket", "storage_account_name", "container_name", "organization");
 
   private final List<Move> moves = new ArrayList<>();
+
+  /** The resources and modules that {@code removed} blocks give up without destroying them. */
   private final List<Address> forgotten = new ArrayList<>();
+
   private final List<Address> imported = new ArrayList<>();
+
+  /** The addresses of the module instances that were read. */
   private final List<Address> calls = new ArrayList<>();
+
+  /** The resources that may or may not exist, because something outside the files decides it. */
   private final List<Address> undetermined = new ArrayList<>();
+
+  /** The backend's settings that identify the state, by name. */
   private final Map<String, String> backend = new TreeMap<>();
 
   /** Adds the blocks of one instance of a module; {@code prefix} is its address with a dot. */
   void add(Module module, String prefix) {
+    // The root module has the empty prefix, and no call leads to it.
     if (!prefix.isEmpty()) {
       calls.add(new Address(prefix.substring(0, prefix.length() - 1), module.at));
     }
@@ -80,6 +90,7 @@ final class StateBlocks {
     // With a setting that is left to the command line, equal backends may be different states.
     boolean namesState =
         backend.keySet().stream().anyMatch(STATE_NAMES::contains)
+            // A gap marks a part of a value that is not known.
             && backend.values().stream().noneMatch(it -> it.isEmpty() || it.contains(Value.GAP));
     return new StateHandling(
         StateHandling.Kind.CONFIGURATION,
@@ -91,7 +102,7 @@ final class StateBlocks {
         imported,
         calls,
         undetermined,
-        List.of(),
+        /* planned= */ List.of(),
         new StateHandling.Shared(
             STATE_NAMES.stream()
                 .flatMap(setting -> Stream.ofNullable(backend.get(setting)))
@@ -112,6 +123,7 @@ final class StateBlocks {
     for (String name : List.of("prevent_destroy", "destroy")) {
       lifecycleSetting(resource, name).ifPresent(it -> settings.put(name, evaluator.evaluate(it)));
     }
+    // The extra entry "repetition" records whether the resource uses count or for_each, and where.
     for (String name : List.of("count", "for_each")) {
       resource
           .body()
@@ -156,6 +168,7 @@ final class StateBlocks {
         address.append(step instanceof Expression.Field field ? "." + field.name() : key(step));
       }
       return address.toString();
+      // A template with one part is a quoted reference, such as "${aws_instance.db}".
     } else if (reference instanceof Expression.Template template && template.parts().size() == 1) {
       return address(template.parts().get(0));
     }

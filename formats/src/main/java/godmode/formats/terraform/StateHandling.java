@@ -40,6 +40,8 @@ public record StateHandling(
   public enum Kind {
     /** A root module or a Terragrunt unit. */
     CONFIGURATION,
+
+    /** A deployment template, such as one of CloudFormation. */
     TEMPLATE,
     /** A plan or a state. */
     PLAN,
@@ -95,12 +97,12 @@ public record StateHandling(
     return new StateHandling(
         kind,
         SourceLocation.startOf(file),
-        Optional.empty(),
-        "",
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
+        /* backend= */ Optional.empty(),
+        /* wrapper= */ "",
+        /* moves= */ List.of(),
+        /* forgotten= */ List.of(),
+        /* imported= */ List.of(),
+        /* calls= */ List.of(),
         undetermined,
         planned,
         Shared.NOTHING);

@@ -44,10 +44,19 @@ final class TerraformFiles {
   private final Map<String, List<SourceFile>> automaticFilesByFolder = new HashMap<>();
   private final List<SourceFile> terragruntFiles = new ArrayList<>();
   private final Map<String, Optional<Module>> modulesByFolder = new HashMap<>();
+
+  /** The entries of each variable file that was read, by its path. */
   private final Map<String, Inputs> variablesByPath = new HashMap<>();
+
+  /** The real paths of the variable files that some deployment uses. */
   private final Set<String> usedVariableFilePaths = new HashSet<>();
+
+  /** The paths of the files that were read from downloaded module packages. */
   private final Set<String> installedPaths = new HashSet<>();
+
+  /** Every folder of the repository; filled on first use. */
   private final Set<String> allFolders = new HashSet<>();
+
   private final Map<String, Body> bodiesByPath = new HashMap<>();
   private final Map<String, Parsed> parsedByPath = new HashMap<>();
   private final Map<String, Expression> templatesByPath = new HashMap<>();
@@ -56,6 +65,7 @@ final class TerraformFiles {
     this.snapshot = snapshot;
     this.problems = problems;
     for (SourceFile file : snapshot.files()) {
+      // Modules that "terraform init" has downloaded are read only when they are called.
       if (isInstalled(file.path())) {
         continue;
       }
@@ -149,7 +159,11 @@ final class TerraformFiles {
     return module(folder, Optional.empty());
   }
 
-  /** A module of the repository, or of an installed package. */
+  /**
+   * A module of the repository, or of an installed package.
+   *
+   * @param origin the downloaded package that may hold the folder; empty for the repository
+   */
   Optional<Module> module(String folder, Optional<ModuleStore.Contents> origin) {
     if (origin.isEmpty() && !configurationFilesByFolder.containsKey(folder)) {
       return Optional.empty();
@@ -168,6 +182,7 @@ final class TerraformFiles {
         contents.filesIn().apply(folder).stream().filter(TerraformFiles::isConfiguration).toList();
     files.forEach(file -> installedPaths.add(file.path()));
     boolean isIntact =
+        // Only HCL files are checked here, because JSON files have another parser.
         files.stream().allMatch(file -> isJson(file) || parsed(file).problems().isEmpty());
     return files.isEmpty() || !isIntact
         ? Optional.empty()
@@ -266,7 +281,11 @@ final class TerraformFiles {
         .toList();
   }
 
-  /** The text of a file of the repository or of an installed package, for {@code file()}. */
+  /**
+   * The text of a file of the repository or of an installed package, for {@code file()}.
+   *
+   * @param origin the downloaded package of the calling module; empty for the repository
+   */
   Optional<String> text(String path, Optional<ModuleStore.Contents> origin) {
     Optional<SourceFile> repositoryFile = file(path);
     if (repositoryFile.isPresent() || origin.isEmpty()) {

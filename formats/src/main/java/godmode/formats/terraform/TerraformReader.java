@@ -38,7 +38,8 @@ public final class TerraformReader implements FormatReader<Stack> {
     for (SourceFile file : snapshot.files()) {
       if (PlanReader.isPlan(file)) {
         file.markRead();
-        // A plan beside its sources describes the same resources, and may be out of date.
+        // A plan beside its sources describes the same resources, and may be out of date. It counts
+        // only if the user has named the file.
         if (file.isExplicit() || !files.folders().contains(file.folder())) {
           PlanReader.read(file, problems).ifPresent(stacks::add);
         }
@@ -67,7 +68,7 @@ public final class TerraformReader implements FormatReader<Stack> {
                         stack.resources().stream()
                             .filter(resource -> resource.type().equals(type))
                             .toList(),
-                        List.of(),
+                        /* disabled= */ List.of(),
                         stack.state()))
             .toList();
   }

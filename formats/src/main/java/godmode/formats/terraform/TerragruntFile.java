@@ -25,9 +25,12 @@ import org.jspecify.annotations.Nullable;
  * can have other values for another unit.
  */
 final class TerragruntFile implements Scope {
+
   /**
    * What all files of one unit share.
    *
+   * @param unitFolder the folder of the unit's own {@code terragrunt.hcl}
+   * @param budget limits the work of evaluating the unit
    * @param environmentVariable the value that the repository gives to a variable, if it sets it
    * @param read the results of {@code read_terragrunt_config}, by path
    */
@@ -38,7 +41,12 @@ final class TerragruntFile implements Scope {
       Function<Value, Optional<Value>> environmentVariable,
       Map<String, Value> read) {}
 
-  /** An {@code include} block; {@code file} is empty if it cannot be found. */
+  /**
+   * An {@code include} block.
+   *
+   * @param strategy its {@code merge_strategy}: {@code shallow}, {@code deep} or {@code no_merge}
+   * @param file the included file; empty if it cannot be found
+   */
   record Include(Body.Block block, String strategy, Optional<TerragruntFile> file) {}
 
   /** The parts of a configuration that other files can refer to, and that are not evaluated. */
@@ -54,7 +62,12 @@ final class TerragruntFile implements Scope {
   final Optional<TerragruntFile> includer;
 
   private final Map<String, Expression> locals = new LinkedHashMap<>();
+
+  /**
+   * The evaluated locals, dependency outputs and whole configuration, by their names in messages.
+   */
   private final Map<String, Value> cachedValues = new HashMap<>();
+
   private @Nullable List<Include> includes;
 
   TerragruntFile(Run run, SourceFile source, Optional<TerragruntFile> includer) {
@@ -149,7 +162,7 @@ final class TerragruntFile implements Scope {
         && !call.expands()) {
       TerragruntInputs merged = TerragruntInputs.NONE;
       for (Expression argument : call.arguments()) {
-        merged = merged.mergedWith(inputs(argument), false);
+        merged = merged.mergedWith(inputs(argument), /* isDeep= */ false);
       }
       return merged;
     }
@@ -272,6 +285,8 @@ final class TerragruntFile implements Scope {
             .flatMap(block -> value(block, "config_path"))
             .flatMap(Value::text)
             .flatMap(folder -> FileFunctions.resolve(run.unitFolder(), folder));
+    // The reference is needed only for an unknown value, and needs the output's name (the fourth
+    // part) and the other unit's folder.
     if (outputs.isKnown() || path.size() < 4 || dependencyFolder.isEmpty()) {
       return new Found(outputs, 3);
     }
@@ -296,6 +311,7 @@ final class TerragruntFile implements Scope {
   }
 
   private boolean isMockedWhenApplied(Body.Block dependency) {
+    // Without a list of commands, Terragrunt allows mocks for all of them.
     boolean allowsMocksOnApply =
         value(dependency, "mock_outputs_allowed_terraform_commands")
             .map(list -> list.items().stream().anyMatch(it -> it.partialText().equals("apply")))

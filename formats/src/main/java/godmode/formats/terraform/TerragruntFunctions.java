@@ -31,12 +31,15 @@ record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) 
     boolean needsTextArgument =
         FUNCTIONS_WITH_TEXT_ARGUMENT.contains(function)
             || (function.equals("find_in_parent_folders") && !arguments.isEmpty());
+    // An unknown argument makes the result unknown; a missing or wrongly typed one is left to the
+    // general evaluator.
     if (needsTextArgument && firstArgumentText().isEmpty()) {
       return arguments.stream()
           .findFirst()
           .filter(first -> !first.isKnown())
           .map(this::propagateUnknown);
     }
+    // In this switch, null leaves the call to the general evaluator.
     return Optional.ofNullable(
         switch (function) {
           case "get_terragrunt_dir" -> absolute(file.folder());
@@ -108,6 +111,7 @@ record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) 
       return Optional.of(file.source.folder());
     }
     return file.includes().stream()
+        // With several includes, the argument is the label of the one that is meant.
         .filter(
             include ->
                 file.includes().size() == 1
@@ -136,9 +140,11 @@ record TerragruntFunctions(TerragruntFile file, List<Value> arguments, Span at) 
 
   private Value readConfiguration() {
     Optional<String> path = resolveArgumentIn(file.folder());
+    // The path leads out of the repository, so the file may exist and no default applies.
     if (path.isEmpty()) {
       return Value.unknown(at, notFound().reason());
     }
+    // The path may name the file, or the folder of a unit.
     Optional<SourceFile> configFile =
         files()
             .file(path.get())

@@ -11,12 +11,13 @@ import java.util.Optional;
  * The {@code inputs} of a Terragrunt configuration.
  *
  * @param known the inputs whose names are known
- * @param rest an unknown value, if there may be further inputs
+ * @param rest an unknown value that stands for all other inputs; empty if there are no others
  */
 public record TerragruntInputs(Map<String, Value> known, Optional<Value> rest) {
   static final TerragruntInputs NONE = new TerragruntInputs(Map.of(), Optional.empty());
 
   static TerragruntInputs of(Value map) {
+    // Terragrunt treats null like a map without entries.
     if (map.isMap() || map.isNull()) {
       return new TerragruntInputs(map.entries(), Optional.empty());
     }
@@ -31,6 +32,7 @@ public record TerragruntInputs(Map<String, Value> known, Optional<Value> rest) {
     later.rest.ifPresent(unknown -> merged.replaceAll((name, overridden) -> unknown));
     later.known.forEach(
         (name, value) -> {
+          // If the earlier inputs have unknown names, this name may be among them.
           Optional<Value> earlier = Optional.ofNullable(known.get(name)).or(this::rest);
           merged.put(name, isDeep && earlier.isPresent() ? mergeDeep(earlier.get(), value) : value);
         });

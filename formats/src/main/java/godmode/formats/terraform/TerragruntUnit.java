@@ -58,7 +58,7 @@ record TerragruntUnit(
         unit.merged("terraform", "source").filter(value -> !value.isNull()),
         generated,
         variableFiles,
-        isTrue(unit.body.attribute("skip").map(unit.evaluator::evaluate))
+        /* isSkipped= */ isTrue(unit.body.attribute("skip").map(unit.evaluator::evaluate))
             || (isTrue(unit.merged("exclude", "if"))
                 && includesApplyCommand(unit.merged("exclude", "actions"))),
         unit.includes().stream()
@@ -165,7 +165,8 @@ record TerragruntUnit(
 
   private RemoteModule remote() {
     Value sourceValue = source.orElseThrow();
-    return RemoteModule.of(sourceValue.partialText(), "", file.folder(), sourceLocation());
+    return RemoteModule.of(
+        sourceValue.partialText(), /* version= */ "", file.folder(), sourceLocation());
   }
 
   private SourceLocation sourceLocation() {
@@ -192,6 +193,7 @@ record TerragruntUnit(
     } else if (source.isEmpty()) {
       Invocation generatedOnly =
           invocation(files, new Module(file.folder(), sourceLocation(), Optional.empty()));
+      // A missing include may hold the source, and has been reported above.
       if (!generatedOnly.root().createsResources() && missingInclude.isEmpty()) {
         files.report(
             sourceLocation(), "this Terragrunt unit has neither a source nor Terraform files");
@@ -207,6 +209,7 @@ record TerragruntUnit(
       return Optional.empty();
     }
     Inputs inputs = allInputs(files, Optional.empty());
+    // "rest" is present if an unknown input may set any variable.
     if (inputs.rest().isPresent()) {
       files.report(
           sourceLocation(),
@@ -221,6 +224,7 @@ record TerragruntUnit(
   /** Terragrunt copies the module, and adds the files of the unit and the generated ones. */
   private Invocation invocation(TerraformFiles files, Module module) {
     Module root = module.copy();
+    // If the module is the unit's own folder, its files are already in the copy.
     if (!module.folder.equals(file.folder())) {
       files.module(file.folder()).ifPresent(root::add);
     }
@@ -234,8 +238,9 @@ record TerragruntUnit(
         file.folder(), root, environment, allInputs(files, Optional.of(root)), Optional.empty());
   }
 
-  private static Body parsed(Value text) {
-    return HclParser.parse(text.span().start(), text.partialText(), problem -> {});
+  private static Body parsed(Value generatedText) {
+    return HclParser.parse(
+        generatedText.span().start(), generatedText.partialText(), problem -> {});
   }
 
   /**
@@ -266,6 +271,7 @@ record TerragruntUnit(
                 arguments.add(new Body.Attribute(name, value.span().start(), value));
               }
             });
+    // A unit at the top of the repository has no folder name.
     String name = file.folder().isEmpty() ? "this" : RepositoryPath.name(file.folder());
     Module caller = new Module(file.folder(), at, Optional.empty());
     caller.wrapper = "module." + name;
@@ -276,7 +282,12 @@ record TerragruntUnit(
     return caller;
   }
 
-  /** Inputs are environment variables to Terraform, so every variable file overrides them. */
+  /**
+   * The values of all variables. Inputs are environment variables to Terraform, so every variable
+   * file overrides them.
+   *
+   * @param root the module that is applied; empty if it is not in the repository
+   */
   private Inputs allInputs(TerraformFiles files, Optional<Module> root) {
     Inputs mergedInputs = EnvironmentInputs.of(inputs, root);
     List<SourceFile> automaticFiles = new ArrayList<>(files.automaticVariableFiles(file.folder()));
@@ -316,6 +327,7 @@ record TerragruntUnit(
   }
 
   private static Inputs generatedInputs(String name, Value text) {
+    // Only known text in HCL syntax is parsed here.
     return text.isKnown() && !name.endsWith(".json")
         ? Inputs.of(parsed(text))
         : Inputs.unknown(Value.unknown(text.span(), "Terragrunt generates a variable file"));

@@ -29,6 +29,8 @@ final class TerragruntUnits {
   private final TerraformFiles files;
   private final Scripts scripts;
   private final StackEvaluationBudgets budgets;
+
+  /** The paths of the files that some unit includes. */
   private final Set<String> includedPaths = new HashSet<>();
 
   private TerragruntUnits(TerraformFiles files, Scripts scripts) {
@@ -45,6 +47,7 @@ final class TerragruntUnits {
     TerragruntUnits finder = new TerragruntUnits(files, scripts);
     List<TerragruntUnit> units = new ArrayList<>();
     for (SourceFile file : files.terragruntFiles()) {
+      // Tests, documentation and the caches of tools hold no units that are deployed.
       if (EnvironmentFromStackPath.isDeployed(file.folder())) {
         units.addAll(finder.evaluate(file));
       }
@@ -53,6 +56,7 @@ final class TerragruntUnits {
     Set<String> foldersAboveUnits = new HashSet<>();
     for (TerragruntUnit unit : units) {
       RepositoryPath.ancestors(unit.file().folder()).stream()
+          // The first ancestor is the folder itself.
           .skip(1)
           .forEach(foldersAboveUnits::add);
     }
@@ -74,6 +78,7 @@ final class TerragruntUnits {
     // The first evaluation fills this set.
     SortedSet<Environment> stages = new TreeSet<>();
     Optional<TerragruntUnit> unit = evaluate(file, folderEnvironment, stages);
+    // The default environment means that the folder's name shows none.
     if (!folderEnvironment.equals(Environment.DEFAULT) || stages.isEmpty()) {
       return unit.stream().toList();
     }
@@ -108,6 +113,7 @@ final class TerragruntUnits {
     return TerragruntUnit.of(
         unit,
         inputs,
+        // The default environment means that none is known yet.
         environment.equals(Environment.DEFAULT) ? environmentFromInputs(inputs) : environment);
   }
 

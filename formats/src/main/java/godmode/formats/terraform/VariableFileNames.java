@@ -28,6 +28,7 @@ final class VariableFileNames {
   static Environment environment(Module root, SourceFile file, TerraformFiles files) {
     boolean isInRootFolder = file.folder().equals(root.folder);
     String stem = stem(file);
+    // The default environment stands for a folder whose name shows no environment.
     Environment folderEnvironment =
         isInRootFolder ? Environment.DEFAULT : EnvironmentFromStackPath.environment(file.folder());
     // In envs/blue/terraform.tfvars, only the folder has a meaningful name.
@@ -41,6 +42,7 @@ final class VariableFileNames {
         && hasSiblingStageFolder(file.folder(), files)) {
       return EnvironmentFromStackPath.named(RepositoryPath.name(file.folder()));
     }
+    // If the folder names no stage, or the same one as the file, the file's name decides.
     if (folderEnvironment.equals(Environment.DEFAULT)
         || folderEnvironment.equals(EnvironmentFromStackPath.environment(stem))) {
       return EnvironmentFromStackPath.named(stem);
@@ -51,6 +53,7 @@ final class VariableFileNames {
     return namesRoot ? folderEnvironment : Environment.named(folderEnvironment + "-" + stem);
   }
 
+  /** Whether a folder with a meaningful name lies beside one that is named after a stage. */
   private static boolean hasSiblingStageFolder(String folder, TerraformFiles files) {
     return !withoutFiller(RepositoryPath.name(folder)).isEmpty()
         && EnvironmentFromStackPath.ENVIRONMENT_WORDS.stream()

@@ -60,7 +60,8 @@ final class VariableFilePattern {
     Pattern pattern = Pattern.compile("(?:(.*)/)?" + expression(pathBelowBase));
     for (SourceFile file : files.endingWith(literalSuffix)) {
       Matcher matcher = pattern.matcher(file.path());
-      // A path such as "<STAGE>.json" fits too many files that hold no variables.
+      // A bare path such as "<STAGE>.json" fits too many files that hold no variables.
+      // A path with variables is specific enough only if it also has a folder or the word "vars".
       if (matcher.matches()
           && (variableNames.isEmpty()
               || pathBelowBase.contains("/")
@@ -110,6 +111,7 @@ final class VariableFilePattern {
    */
   List<Match> fromTop() {
     return parentSteps
+        // No path leads above the top of the repository.
         .filter(steps -> !steps.contains(".."))
         .map(unused -> matchesBelow(""))
         .orElse(List.of());

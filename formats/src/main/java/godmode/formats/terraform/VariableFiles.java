@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
  * and the variables that they set.
  */
 final class VariableFiles {
+
+  /** Finds the words that mark a variable file as a sample to copy. */
   private static final Pattern TEMPLATE = Pattern.compile("example|sample|template");
 
   /** Arguments that only the configuration of a state backend has. */
@@ -66,6 +68,7 @@ final class VariableFiles {
   /** The root of one environment does not take the variables of another. */
   static boolean mayShareEnvironment(Module root, SourceFile file) {
     Environment rootEnvironment = EnvironmentFromStackPath.environment(root.folder);
+    // A root whose path names no environment has the default one, and may take any file.
     return rootEnvironment.equals(Environment.DEFAULT)
         || rootEnvironment.equals(EnvironmentFromStackPath.environment(file.path()));
   }
@@ -94,6 +97,7 @@ final class VariableFiles {
           // A file such as common.tfvars goes with the others in its folder.
           if (VariableFileNames.isGeneral(file)) {
             rootsByVariableFolder.getOrDefault(file.folder(), Set.of()).stream()
+                // It applies only to roots that declare at least one of its variables.
                 .filter(root -> countDeclaredVariables(root, file) > 0)
                 .forEach(rootsOfFile::add);
           }
@@ -170,6 +174,8 @@ final class VariableFiles {
   /** Lists the files whose values reach no deployment, because they may describe one. */
   static void reportUnused(TerraformFiles files) {
     for (SourceFile file : files.variableFiles()) {
+      // Not reported: the files of examples, empty files, and those of a folder that is never
+      // applied.
       if (!files.isUsed(file)
           && !EnvironmentFromStackPath.isExample(file.folder())
           && isForDeployment(file, files)
