@@ -44,7 +44,11 @@ final class Workspaces {
     return Value.unknown(at, UNKNOWN_REASON);
   }
 
-  /** Takes note of an operation whose result is unknown. */
+  /**
+   * Takes note of an operation whose result is unknown.
+   *
+   * @param operation a function's name, or an operator such as {@code ==}, {@code []} or {@code ?:}
+   */
   void observe(String operation, List<Value> operands, Span at) {
     if (workspaceSpans.isEmpty() || operands.stream().noneMatch(this::isWorkspace)) {
       return;
@@ -62,7 +66,12 @@ final class Workspaces {
     }
   }
 
-  /** Takes note of the files that a path such as {@code "${terraform.workspace}.yaml"} may mean. */
+  /**
+   * Takes note of the files that a path such as {@code "${terraform.workspace}.yaml"} may mean.
+   *
+   * @param path the evaluated path; its reason shows whether the workspace is what makes it unknown
+   * @param pattern the text of the path, with {@link Value#GAP} for the unknown part
+   */
   void observeFile(Value path, String pattern, TerraformFiles files) {
     int gapIndex = pattern.indexOf(Value.GAP);
     // Without text after the unknown part, the path would match every file in the folder.
@@ -87,8 +96,9 @@ final class Workspaces {
   }
 
   /**
-   * The invocations that take the place of the observed one, which may be among them. If a folder
-   * or variable file already names the environment, only a workspace of that name applies.
+   * The invocations, or evaluations of the root module, that take the place of the observed one,
+   * which may be among them. If a folder or variable file already names the environment, only a
+   * workspace of that name applies.
    */
   List<Invocation> replace(Invocation observed) {
     // A map must list every workspace, while comparisons may name only some.
@@ -110,13 +120,15 @@ final class Workspaces {
                   .count()
               > 1;
       Environment environment = isAmbiguous ? new Environment(name) : workspaceEnvironment;
-      // An invocation that already has an environment gets at most one workspace: the one of that
-      // name.
+      // An invocation without an environment (DEFAULT) is repeated for every workspace. One that
+      // already has an environment gets at most one workspace: the one that stands for it, and
+      // among several such the one with exactly its name.
       if (observedEnvironment.equals(Environment.DEFAULT)
           || (observedEnvironment.equals(workspaceEnvironment)
               && usedEnvironments.isEmpty()
               && (!isAmbiguous || observedEnvironment.equals(environment)))) {
-        // A comparison with "default" says nothing about the workspaces that are deployed.
+        // A comparison with "default" says nothing about the workspaces that are deployed. Each
+        // environment is evaluated only once.
         if (!(namesFromKeys.isEmpty() && name.equals("default"))
             && usedEnvironments.add(environment)) {
           invocations.add(observed.inWorkspace(name, environment));

@@ -66,7 +66,7 @@ public final class EnvFile {
       lineIndex++;
     } else if (nameAlone.matches()) {
       SourceLocation place = new SourceLocation(path, lineIndex + 1, nameAlone.end(1) + 1);
-      values.put(nameAlone.group(2), ConfigNode.scalar(place, "", false));
+      values.put(nameAlone.group(2), ConfigNode.scalar(place, "", /* quoted= */ false));
       lineIndex++;
     } else {
       lineIndex++;
@@ -75,14 +75,14 @@ public final class EnvFile {
 
   private ConfigNode value(SourceLocation place, String valueText) {
     if (valueText.startsWith("'")) {
-      return ConfigNode.scalar(place, readQuoted(valueText, '\''), true);
+      return ConfigNode.scalar(place, readQuoted(valueText, '\''), /* quoted= */ true);
     }
     if (valueText.startsWith("\"")) {
       String unescaped = readQuoted(valueText, '"').replace("\\n", "\n").replace("\\\"", "\"");
-      return interpolated(ConfigNode.scalar(place, unescaped, true));
+      return interpolated(ConfigNode.scalar(place, unescaped, /* quoted= */ true));
     }
     String plain = INLINE_COMMENT.matcher(valueText).replaceFirst("").strip();
-    return interpolated(ConfigNode.scalar(place, plain, true));
+    return interpolated(ConfigNode.scalar(place, plain, /* quoted= */ true));
   }
 
   private ConfigNode interpolated(ConfigNode value) {

@@ -68,11 +68,12 @@ public final class Interpolation {
     if (written.indexOf('$') < 0) {
       return node;
     }
-    Expansion expansion = expand(written, 0);
+    Expansion expansion = expand(written, /* nesting= */ 0);
     if (expansion.failed()) {
       return ConfigNode.unresolved(node.place(), written, expansion.reason());
     }
     SourceLocation place = onlyVariable(written).map(ConfigNode::place).orElse(node.place());
+    // An empty result counts as quoted, since an unquoted empty scalar would be YAML's null.
     return ConfigNode.scalar(place, expansion.text(), node.quoted() || expansion.text().isEmpty());
   }
 
@@ -81,7 +82,8 @@ public final class Interpolation {
    */
   private Optional<ConfigNode> onlyVariable(String written) {
     boolean isBraced =
-        written.startsWith("${") && indexOfClosingBrace(written, 0) == written.length() - 1;
+        written.startsWith("${")
+            && indexOfClosingBrace(written, /* dollarIndex= */ 0) == written.length() - 1;
     Matcher body =
         BODY.matcher(
             isBraced

@@ -124,6 +124,7 @@ public final class ScriptCommands {
       }
       SourceLocation at = place(word.start());
       int equalsIndex = token.indexOf('=');
+      // The word after an option is its value, even if it starts with a dash.
       if (!pendingOption.isEmpty() || !token.startsWith("-")) {
         words.add(new Word(pendingOption, token, at));
         pendingOption = "";

@@ -40,6 +40,7 @@ public final class ShellWords {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     boolean inWord = false;
+    // The quote that is still open, or 0 outside quotes.
     char openQuote = 0;
     for (int i = 0; i < command.length(); i++) {
       char c = command.charAt(i);

@@ -83,6 +83,7 @@ public final class XmlReader {
     XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(text.stripLeading()));
     int skippedLines =
         (int) text.substring(0, text.length() - text.stripLeading().length()).lines().count();
+    // Lines count from 1, and the last stripped line is the one in which the XML begins.
     return tree(start.file(), start.line() - 1 + Math.max(0, skippedLines - 1), reader);
   }
 

@@ -16,7 +16,10 @@ final class CodePointReader extends StreamReader {
 
   private final int[] codePoints;
   private int index;
+
+  /** The index of the code point at which the current document begins. */
   private int documentStart;
+
   private int line;
   private int column;
 
@@ -38,6 +41,8 @@ final class CodePointReader extends StreamReader {
 
   @Override
   public Mark getMark() {
+    // The arguments are the input's name (unused), the position, and the text with the offset into
+    // it for error snippets.
     return new Mark("", index, line, column, codePoints, index);
   }
 

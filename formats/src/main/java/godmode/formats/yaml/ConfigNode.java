@@ -102,14 +102,15 @@ public final class ConfigNode {
 
   /** A mapping; of two entries with one key, the later wins. */
   public static ConfigNode mapping(SourceLocation place, List<Entry> entries) {
+    // Duplicate keys need the map below, in which the later entry replaces the earlier.
     if (entries.size() <= UNINDEXED_MAX && hasDistinctKeys(entries)) {
       return new ConfigNode(
           Kind.MAPPING,
           place,
           place,
-          "",
-          "",
-          false,
+          /* tag= */ "",
+          /* written= */ "",
+          /* quoted= */ false,
           UnresolvedReason.NONE,
           List.copyOf(entries),
           Map.of(),
@@ -123,9 +124,9 @@ public final class ConfigNode {
         Kind.MAPPING,
         place,
         place,
-        "",
-        "",
-        false,
+        /* tag= */ "",
+        /* written= */ "",
+        /* quoted= */ false,
         UnresolvedReason.NONE,
         List.copyOf(byKey.values()),
         byKey,
@@ -149,9 +150,9 @@ public final class ConfigNode {
         Kind.SEQUENCE,
         place,
         place,
-        "",
-        "",
-        false,
+        /* tag= */ "",
+        /* written= */ "",
+        /* quoted= */ false,
         UnresolvedReason.NONE,
         List.of(),
         Map.of(),
@@ -172,14 +173,14 @@ public final class ConfigNode {
     if (written.length() > LENGTH_MAX) {
       return unresolved(
           place,
-          "",
+          /* written= */ "",
           String.format(Locale.ROOT, "a value is longer than %,d characters", LENGTH_MAX));
     }
     return new ConfigNode(
         Kind.SCALAR,
         place,
         textPlace,
-        "",
+        /* tag= */ "",
         written,
         quoted,
         UnresolvedReason.NONE,
@@ -202,7 +203,16 @@ public final class ConfigNode {
   public static ConfigNode unresolved(
       SourceLocation place, String written, UnresolvedReason reason) {
     return new ConfigNode(
-        Kind.UNRESOLVED, place, place, "", written, false, reason, List.of(), Map.of(), List.of());
+        Kind.UNRESOLVED,
+        place,
+        place,
+        /* tag= */ "",
+        written,
+        /* quoted= */ false,
+        reason,
+        List.of(),
+        Map.of(),
+        List.of());
   }
 
   /** The same value under an explicit tag; an empty one takes the tag away. */

@@ -33,6 +33,7 @@ record DocumentStream(
   /**
    * Reads documents.
    *
+   * @param offset where the YAML begins in its file, which is not the start if it is embedded
    * @param linesBefore lines between the offset and this text
    * @param nodesMax how many values and keys may still be read
    */
@@ -72,7 +73,9 @@ record DocumentStream(
     /** The parser's message if it failed; an empty text for a failure that has none. */
     private Optional<String> parserError = Optional.empty();
 
+    /** The 0-based line at which the document that is being read begins. */
     private int documentLine;
+
     private long nodeCount;
 
     Reading(SourceLocation offset, int linesBefore, String text, long nodesMax) {
@@ -111,7 +114,7 @@ record DocumentStream(
         fail(locator.place(mark), e.getProblem() + " " + e.getContext());
         // SnakeYAML throws NumberFormatException for some malformed escapes and numbers.
       } catch (YAMLException | NumberFormatException e) {
-        fail(locator.start(), "");
+        fail(locator.start(), /* parserMessage= */ "");
       }
     }
 

@@ -38,8 +38,13 @@ final class DocumentTree {
 
   private final Parser parser;
   private final MarkLocator locator;
+
+  /** Receives the errors that make the reader skip a value. */
   private final List<ReadProblem> problems;
+
+  /** Receives likely mistakes in text that can still be parsed. */
   private final List<ReadProblem> notices;
+
   private final long nodesMax;
   private final Map<String, ConfigNode> anchors = new HashMap<>();
   private long nodeCount;
@@ -134,6 +139,7 @@ final class DocumentTree {
     }
     boolean isString = !isPlain || (STANDARD_TAGS + "str").equals(event.getTag());
     ConfigNode value = ConfigNode.scalar(at, textAt, event.getValue(), isString);
+    // A scalar is unresolved here only if it exceeds the length limit.
     if (value.isUnresolved()) {
       problems.add(new ReadProblem(at, value.reason() + " and was skipped; shorten it"));
     }
@@ -164,6 +170,7 @@ final class DocumentTree {
       if (key.isScalar() && !key.quoted() && key.written().equals(MERGE_KEY)) {
         countNodes(value.place(), entries.merge(value));
       } else {
+        // The entry is the mapping's own, as opposed to one that is merged in.
         entries.own(key, COMMAND_KEYS.contains(key.written()) ? withinCommandLimit(value) : value);
       }
     }
@@ -172,6 +179,8 @@ final class DocumentTree {
   }
 
   private ConfigNode withinCommandLimit(ConfigNode value) {
+    // A command is a string or a list; a mapping under such a key, as in Compose's build.args, is
+    // something else.
     if (value.isMapping() || value.characters() <= COMMAND_LENGTH_MAX) {
       return value;
     }
@@ -179,7 +188,7 @@ final class DocumentTree {
         String.format(Locale.ROOT, "a command is longer than %,d characters", COMMAND_LENGTH_MAX);
     problems.add(
         new ReadProblem(value.place(), reason + " and was skipped; move it into a script"));
-    return ConfigNode.unresolved(value.place(), "", reason);
+    return ConfigNode.unresolved(value.place(), /* written= */ "", reason);
   }
 
   /**

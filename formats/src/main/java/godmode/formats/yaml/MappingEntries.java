@@ -21,8 +21,12 @@ final class MappingEntries {
   /** If one of these occurs twice at the top, two Kubernetes objects lack a separator. */
   private static final Set<String> OBJECT_KEYS = Set.of("apiVersion", "kind");
 
+  /** Receives likely mistakes, such as duplicate keys. */
   private final List<ReadProblem> notices;
+
+  /** Whether the mapping is the top level of its document. */
   private final boolean isRoot;
+
   private final Map<String, ConfigNode.Entry> ownEntries = new LinkedHashMap<>();
   private final Map<String, ConfigNode.Entry> mergedEntries = new LinkedHashMap<>();
 

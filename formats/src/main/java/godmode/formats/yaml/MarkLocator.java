@@ -15,8 +15,8 @@ final class MarkLocator {
   private final String text;
   private final int[] lineStarts;
 
-  MarkLocator(SourceLocation offset, int linesBefore, String text) {
-    this.origin = offset;
+  MarkLocator(SourceLocation origin, int linesBefore, String text) {
+    this.origin = origin;
     this.linesBefore = linesBefore;
     this.text = text;
     this.lineStarts = LineBreaks.lineStarts(text);

@@ -11,7 +11,10 @@ final class RejectedDocumentException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final transient SourceLocation at;
+
+  /** The message for the user: what is wrong and how to correct it. */
   private final String what;
+
   private final ProblemKind kind;
 
   RejectedDocumentException(SourceLocation at, String what) {
@@ -19,7 +22,7 @@ final class RejectedDocumentException extends RuntimeException {
   }
 
   RejectedDocumentException(SourceLocation at, String what, ProblemKind kind) {
-    super(what, null, false, false);
+    super(what, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     this.at = at;
     this.what = what;
     this.kind = kind;

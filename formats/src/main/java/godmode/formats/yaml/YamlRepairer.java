@@ -58,6 +58,7 @@ final class YamlRepairer {
   /** A repaired text to try after a parse error; empty if nothing would change. */
   static Optional<String> after(String parserMessage, String text) {
     String repaired = text;
+    // SnakeYAML names a misplaced tab as "\t(TAB)" or, in some messages, only as "\t".
     if (parserMessage.contains("TAB") || parserMessage.contains("\\t")) {
       // JSON allows a tab wherever it allows a space, whereas YAML forbids tabs as indentation.
       repaired = looksLikeJson(text) ? text.replace('\t', ' ') : withoutTabs(text);
