@@ -51,6 +51,8 @@ public final class Engine {
   private final RuleNameResolver rules;
   private final Reviewer reviewer;
   private final CounterexampleFinder counterexampleFinder;
+
+  /** Is told of each phase of a review as it begins. */
   private final Consumer<Phase> progress;
 
   private Engine(
@@ -126,7 +128,12 @@ public final class Engine {
     return rules;
   }
 
-  /** Runs all detectors. One that fails becomes a notice and does not stop the others. */
+  /**
+   * Runs all detectors. One that fails becomes a notice and does not stop the others.
+   *
+   * @param unfiltered the files, including those that the configuration ignores
+   * @param folder the name of the reviewed folder, from which the system may get its name
+   */
   public Analysis analyze(RepositorySnapshot unfiltered, Config config, String folder) {
     return analyze(unfiltered, config, folder, new ParseCache());
   }
@@ -157,7 +164,7 @@ public final class Engine {
                               + cause.detector()
                               + " failed: "
                               + Secrets.redact(String.valueOf(cause.thrown())),
-                          true)));
+                          /* defect= */ true)));
     }
     List<Evidence> reassigned =
         DownloadedEvidence.inRepository(evidence, unfiltered.downloads()).stream()
@@ -190,7 +197,7 @@ public final class Engine {
         new Analysis(
             system,
             new TopologyAssembler(id -> Optional.empty()).assemble(List.of()),
-            0,
+            /* filesRead= */ 0,
             List.of());
     return review(
         planned(emptyAnalysis, system, declared),
@@ -218,7 +225,11 @@ public final class Engine {
       FindingPolicy policy,
       Optional<Environment> environment) {
     return review(
-        analysis, system, declared, policy, new EnvironmentSelector(environment, false, List.of()));
+        analysis,
+        system,
+        declared,
+        policy,
+        new EnvironmentSelector(environment, /* clusterMode= */ false, List.of()));
   }
 
   public Review review(

@@ -17,10 +17,13 @@ import java.util.List;
  */
 public record DevelopmentGuess(
     SourceLocation at, PurposeSign sign, Environment named, Environment guessed) {
+
+  /** The guesses in the evidence that move a file to another environment. */
   public static List<DevelopmentGuess> in(List<Evidence> evidence) {
     return evidence.stream()
         .<DevelopmentGuess>mapMulti(
             (item, guesses) -> {
+              // This claim says that a file's deployments are for development, tests or demos.
               if (item.claim() instanceof Claim.SetupSeen setup) {
                 Environment namedEnvironment = item.source().environment();
                 guesses.accept(

@@ -30,6 +30,8 @@ public record EnvironmentSelector(
    */
   public List<Design> select(List<Design> designs, Topology topology) {
     List<Environment> existingEnvironments =
+        // An environment may hold several deployments, such as default/compose; its base is the
+        // name without that label.
         designs.stream().map(it -> it.environment().base()).toList();
     List<Design> selected =
         designs.stream()
@@ -37,6 +39,8 @@ public record EnvironmentSelector(
                 design ->
                     includes(design.environment(), existingEnvironments)
                         ? Stream.of(design)
+                        // An environment that the requested name does not select may still have had
+                        // that name in an earlier release of godmode.
                         : only.flatMap(name -> partFormerlyNamed(design, name, topology)).stream())
             .toList();
     if (selected.isEmpty() && only.isPresent()) {
@@ -66,11 +70,15 @@ public record EnvironmentSelector(
             .map(Component::id)
             .collect(Collectors.toSet());
     return formerComponentIds.map(
+        // Only deployed components are left out. Those that are merely addressed belong to no
+        // deployment.
         ids -> design.without(id -> deployedIds.contains(id) && !ids.contains(id)));
   }
 
   private boolean includes(Environment environment, List<Environment> existing) {
     return only.map(name -> selects(name, environment, existing))
+        // Without a requested name, all are judged, except the made-up environment in which charts
+        // have their cluster switched on.
         .orElse(clusterMode || !Environment.CLUSTER_MODE.selects(environment));
   }
 
@@ -80,9 +88,11 @@ public record EnvironmentSelector(
    */
   private static boolean selects(
       Environment name, Environment environment, List<Environment> existing) {
+    // An existing name selects only itself and its deployments, such as default/compose.
     if (existing.contains(name) || name.selects(environment)) {
       return name.selects(environment);
     }
+    // The made-up environment of clustered charts is only selected by its own name.
     return name.equals(Environment.DEFAULT)
         ? !Environment.CLUSTER_MODE.selects(environment)
         : !Environment.CLUSTER_MODE.selects(environment)
@@ -97,6 +107,8 @@ public record EnvironmentSelector(
    */
   private Design markIfProduction(Design design, List<Environment> existing, Topology topology) {
     Environment environment = design.environment();
+    // Without an environment named production, a declared name also covers those that divide it,
+    // except for development and staging.
     boolean isPartOfProduction =
         !existing.contains(Environment.PRODUCTION)
             && !environment.isForDevelopment()

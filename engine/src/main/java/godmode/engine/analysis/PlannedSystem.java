@@ -36,6 +36,8 @@ import java.util.Set;
  * and who uses what.
  */
 public final class PlannedSystem {
+
+  /** The name under which the planned facts are reported, as if a detector had found them. */
   private static final String DETECTOR = RequirementEnvironments.PLAN;
 
   private static final int PLANNED_ZONES = 3;
@@ -114,6 +116,7 @@ public final class PlannedSystem {
                     .orElse(ComponentType.DATABASE)),
             technology.map(Technology::id),
             ExistenceEvidenceKind.DEPLOYED));
+    // The number of members is that of the nodes, or else the replication factor.
     String memberCountPath =
         DesignRecordKey.of(
             declared.text(DesignRecordKey.of("stores.*.nodes", name)).isPresent()
@@ -156,6 +159,7 @@ public final class PlannedSystem {
     if (members == 1) {
       return;
     }
+    // The members of a planned store are assumed to form one cluster.
     addAttribute(name, Attributes.JOINED, true);
     // Every declared spread (node, zone or region) keeps members on separate nodes.
     if (spread.isPresent()) {
@@ -189,6 +193,8 @@ public final class PlannedSystem {
           Attributes.MIN_INSYNC_REPLICAS,
           replicationFactor >= DEFAULT_REPLICATION_FACTOR ? 2 : 1);
     }
+    // With a product that can replicate synchronously, the plan assumes that an isolated primary is
+    // fenced.
     if (StoreProductNames.canReplicateSynchronously(product)) {
       addAttribute(name, Attributes.FENCED, true);
     }
@@ -215,6 +221,8 @@ public final class PlannedSystem {
     addEvidence(
         DesignRecordKey.of("services.*", service),
         new Claim.ConnectionSeen(
+            // Only a broker gets a plain dependency, since the record does not say who publishes.
+            // For other stores the protocol is unknown.
             service, store, kind, kind == ConnectionKind.DEPENDENCY ? "messages" : "", List.of()));
   }
 

@@ -54,6 +54,8 @@ public final class SystemName {
   private static Optional<String> moduleName(ParsedRepository repository) {
     return repository.of(BuildModule.class).stream()
         .filter(module -> module.folder().isEmpty() && !module.name().isEmpty())
+        // Several root modules, such as a pom.xml and a package.json, are taken in the order of
+        // their files.
         .sorted(Comparator.comparing(module -> module.nameAt().file()))
         .map(module -> GENERIC_SUFFIX.matcher(unqualifiedName(module.name())).replaceFirst(""))
         .filter(name -> !name.isEmpty())

@@ -75,6 +75,7 @@ public final class TopologyCorrections {
         .rearranged(List.copyOf(corrections.components.values()), corrections.connections)
         .with(
             topology.deployments().stream()
+                // Each deployment has a topology of its own, which gets the same corrections.
                 .map(it -> it.with(apply(it.topology(), system, declared, catalog)))
                 .toList());
   }
@@ -224,6 +225,7 @@ public final class TopologyCorrections {
                   Attributes.MEMBERS,
                   Integer.valueOf(declaredValue.text()),
                   declaredValue.origin());
+              // Declared members are taken to form one cluster.
               corrected.add(Attributes.JOINED, true, declaredValue.origin());
             });
     declared
@@ -250,7 +252,8 @@ public final class TopologyCorrections {
                   StoreRole.from(role) == StoreRole.CACHE,
                   declaredValue.origin());
             });
-    // Nobody but its provider runs a product such as DynamoDB.
+    // Nobody but its provider runs a product such as DynamoDB, unless the files deploy it instead
+    // of only naming its address. The record can also say that a store is managed.
     declared
         .at(path(name, "technology"))
         .filter(unused -> component.presence() == ExistenceEvidenceKind.ADDRESSED)
@@ -271,6 +274,8 @@ public final class TopologyCorrections {
         technology(name)
             .map(Technology::type)
             .orElse(
+                // A declared product that the catalog lacks is a store of some kind, so a stateless
+                // type becomes a database.
                 hasDeclaredTechnology && !component.type().keepsState()
                     ? ComponentType.DATABASE
                     : component.type());
@@ -312,6 +317,7 @@ public final class TopologyCorrections {
                     || connection.kind() == ConnectionKind.DEPENDENCY));
     for (String user : users) {
       if (!components.containsKey(user)) {
+        // The suffix .0 cites the first item of the list.
         create(user, ComponentType.SERVICE, site(path + ".0"));
       }
       if (updatedConnections.stream()

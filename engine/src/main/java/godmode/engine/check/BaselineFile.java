@@ -136,6 +136,7 @@ public final class BaselineFile {
 
   /** The number of places that could not be read and may therefore hide findings. */
   private static int countUnread(Review review) {
+    // An advisory place is only read by an opt-in analysis, so it does not count.
     return (int) review.topology().unread().stream().filter(it -> !it.isAdvisory()).count();
   }
 
@@ -166,10 +167,10 @@ public final class BaselineFile {
     if (goneCount == 0 && match.moved() == 0) {
       return Optional.empty();
     }
-    Optional<String> obstacle =
+    Optional<String> reasonToKeep =
         unreadFileObstacle(review, match.gone())
             .or(() -> obstacle(review, mayWrite, coversAllEnvironments));
-    if (obstacle.isPresent()) {
+    if (reasonToKeep.isPresent()) {
       return goneCount == 0
           ? Optional.empty()
           : Optional.of(
@@ -177,7 +178,7 @@ public final class BaselineFile {
                   + " lists "
                   + countedFindings(goneCount)
                   + " that did not occur; "
-                  + obstacle.get());
+                  + reasonToKeep.get());
     }
     List<Baseline.Entry> remainingEntries = match.present();
     try {

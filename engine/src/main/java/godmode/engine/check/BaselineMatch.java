@@ -56,6 +56,7 @@ record BaselineMatch(List<Baseline.Entry> present, List<Baseline.Entry> gone, in
       }
     }
     for (Baseline.Entry entry : missingEntries) {
+      // Two entries are alike if they differ at most in their paths.
       List<Baseline.Entry> candidates = newEntries.stream().filter(entry::isLike).toList();
       boolean isOnlyMissing = missingEntries.stream().filter(entry::isLike).count() == 1;
       if (isOnlyMissing && candidates.size() == 1) {
@@ -71,7 +72,10 @@ record BaselineMatch(List<Baseline.Entry> present, List<Baseline.Entry> gone, in
   private static boolean isRenamed(
       Baseline.Entry baselineEntry, Baseline.Entry currentEntry, FormerNames formerNames) {
     return baselineEntry.rule().equals(currentEntry.rule())
+        // Entries that differ only in their paths are handled as moved files.
         && !baselineEntry.isLike(currentEntry)
+        // The component and the subject may each have had the baseline's name in an earlier
+        // release.
         && formerNames.matches(baselineEntry.component(), currentEntry.component())
         && formerNames.matches(baselineEntry.subject(), currentEntry.subject());
   }

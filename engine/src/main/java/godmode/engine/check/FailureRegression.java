@@ -80,6 +80,7 @@ public final class FailureRegression implements RuleProvider, Rule.OfDesign, Dat
   static List<Finding> findings(List<Change> changes, Severity severity) {
     record Store(String component, Environment environment) {}
     Map<Store, List<Change>> byStore = new LinkedHashMap<>();
+    // A change is a finding if it is for the worse, and loses data or the tolerance of a failure.
     for (Change change : changes.stream().filter(Change::isFinding).toList()) {
       byStore
           .computeIfAbsent(

@@ -19,6 +19,7 @@ record FindingVisibility(Set<String> enabled, boolean strict, Set<String> touche
     if (enabled.contains(finding.rule()) || (canFail && Rules.isReleased(finding.rule()))) {
       return true;
     }
+    // A rule that is not yet stable is shown only on changed lines, or only as a preview.
     return switch (Rules.stability(finding.rule())) {
       case STABLE -> true;
       case CHANGED_LINES -> touched.contains(finding.fingerprint());

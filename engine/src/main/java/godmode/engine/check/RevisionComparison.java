@@ -43,6 +43,8 @@ import java.util.stream.Stream;
  * A review compared with that of an earlier revision.
  *
  * @param previous the current findings that the revision had, too, and had not accepted
+ * @param changes how the effects of failures differ from those in the revision
+ * @param transitions what deploying the current files does to a system that runs the revision
  * @param touched fingerprints of the current findings with evidence on a changed line
  * @param notices about the charts and modules that were left out of the comparison
  */
@@ -72,6 +74,8 @@ public record RevisionComparison(
       Session session, Review currentReview, Session earlierSession, String revision)
       throws IOException {
     ChangedLines changedLines = new ChangedLines(earlierSession.files(), session.files());
+    // Charts and modules that the two revisions read in different ways would show differences that
+    // no commit made.
     SortedSet<String> incomparableDownloads =
         session.downloads().incomparableWith(earlierSession.downloads());
     Review earlier = reviewWithout(incomparableDownloads, earlierSession, earlierSession.review());
@@ -84,8 +88,10 @@ public record RevisionComparison(
     List<Design> earlierDesigns =
         earlier.designs().stream().filter(it -> isWanted.test(it.environment())).toList();
     SortedSet<String> editedFiles = changedLines.files();
+    // Edited files that cannot be read make the comparison incomplete, and some changes undecided.
     UnreadChanges unread =
         UnreadChanges.of(editedFiles, earlier.topology(), later.topology(), session.files());
+    // The failure model finds most changes; weakened safeguards add those that it does not cover.
     List<Change> modeledChanges =
         FailureModel.compare(earlierDesigns, later.designs()).stream()
             .map(change -> atChangedLine(unread.qualify(change), currentReview, changedLines))
@@ -146,7 +152,9 @@ public record RevisionComparison(
       Review earlier, Review later, Review fullReview) {
     Baseline earlierBaseline =
         new Baseline(
-            later.system(), 0, earlier.findings().stream().map(Baseline.Entry::of).toList());
+            later.system(),
+            /* unread= */ 0,
+            earlier.findings().stream().map(Baseline.Entry::of).toList());
     SortedSet<String> fingerprints = new TreeSet<>();
     fullReview.findings().forEach(finding -> fingerprints.add(finding.fingerprint()));
     later.findings().forEach(finding -> fingerprints.remove(finding.fingerprint()));
@@ -161,7 +169,7 @@ public record RevisionComparison(
             + " download --since "
             + revision
             + "`",
-        false);
+        /* defect= */ false);
   }
 
   /** The current lock file supplies the versions that the revision's own one lacks. */
@@ -201,12 +209,15 @@ public record RevisionComparison(
                 .withAnswers(
                     Optional.of(currentSession.system()), request.answers(), request.settings())
                 .in(Optional.empty())
-                .showing(false)));
+                // The earlier revision needs no counterexamples.
+                .showing(/* isWanted= */ false)));
   }
 
+  /** The transitions of the requested environment, each citing a changed line first. */
   private static Transitions atChangedLines(
       Transitions transitions, Optional<Environment> requestedEnvironment, ChangedLines lines) {
     Predicate<Environment> isWanted =
+        // Either name may be the wider one, as default contains default/compose.
         it -> requestedEnvironment.map(name -> name.selects(it) || it.selects(name)).orElse(true);
     return new Transitions(
         transitions.found().stream()
@@ -216,6 +227,10 @@ public record RevisionComparison(
         transitions.unjudged().stream().filter(it -> isWanted.test(it.environment())).toList());
   }
 
+  /**
+   * The change with a changed line as its first evidence, from the component's other places if need
+   * be.
+   */
   private static Change atChangedLine(Change change, Review currentReview, ChangedLines lines) {
     List<SourceLocation> detectionSites =
         currentReview.topology().component(change.component()).stream()

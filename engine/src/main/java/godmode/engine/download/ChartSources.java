@@ -25,6 +25,7 @@ final class ChartSources {
       return OciChart.of(address, chart.version());
     }
     // Other schemes, such as s3:// or git+https://, come from Helm plugins.
+    // After the scheme, an address has a repository and, as its last segment, the chart's name.
     if (!address.matches("https?://.+/.+")) {
       throw new NotDownloadable("its repository needs a Helm plugin");
     }
@@ -74,6 +75,7 @@ final class ChartSources {
               : new Archive(Network.resolve(url, entry.url()));
       byte[] content = archive.download(network);
       String expectedDigest = entry.digest().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
+      // The index may give no digest, and an OCI download has verified its own.
       return expectedDigest.isEmpty() || archive instanceof OciChart
           ? content
           : Source.verified(content, "sha256:" + expectedDigest, "the index");

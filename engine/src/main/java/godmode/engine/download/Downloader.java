@@ -39,9 +39,15 @@ public final class Downloader {
   private final DownloadListener listener;
   private final Set<Host> askedHosts = new HashSet<>();
   private final ChartSources charts = new ChartSources();
+
+  /** The items that already have a result. */
   private final Set<Wanted> handled = new HashSet<>();
+
   private final List<DownloadResult> results = new ArrayList<>();
+
+  /** The entries of the lock file that this run will write. */
   private final SortedMap<Item, String> digests = new TreeMap<>();
+
   private int startedCount;
 
   /** An item, with the digest that a lock file demands of it. */

@@ -53,12 +53,12 @@ final class GitDownload implements HttpConnectionFactory {
 
   /** The files at a tag or commit. */
   Map<String, byte[]> pinned(String ref) throws IOException {
-    return files(ref, false);
+    return files(ref, /* mayBeBranch= */ false);
   }
 
   /** The files at a tag, commit or branch. */
   Map<String, byte[]> any(String ref) throws IOException {
-    return files(ref, true);
+    return files(ref, /* mayBeBranch= */ true);
   }
 
   private Map<String, byte[]> files(String ref, boolean mayBeBranch) throws IOException {
@@ -66,13 +66,14 @@ final class GitDownload implements HttpConnectionFactory {
     GitConfigIsolation.useNone();
     try (Repository repository = new BoundedRepository()) {
       Optional<Ref> advertisedRef = advertised(repository, ref);
+      // A name that the server does not list as a tag or branch can only be a commit ID.
       if (advertisedRef.isEmpty()) {
         return files(repository, fetchCommit(repository, ref));
       }
       if (!mayBeBranch && !advertisedRef.get().getName().startsWith(Constants.R_TAGS)) {
         throw new NotDownloadable("it is pinned to a branch, not to a tag or commit");
       }
-      fetch(repository, true, advertisedRef.get().getName() + ":refs/download");
+      fetch(repository, /* isShallow= */ true, advertisedRef.get().getName() + ":refs/download");
       return files(repository, commit(repository, "refs/download"));
     } catch (TransportException failure) {
       // JGit wraps what the connections throw.
@@ -100,7 +101,11 @@ final class GitDownload implements HttpConnectionFactory {
       throw new IOException("its repository has no such tag");
     }
     if (!ObjectId.isId(id) || !fetchesById(repository, id)) {
-      fetch(repository, false, "refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*");
+      fetch(
+          repository,
+          /* isShallow= */ false,
+          "refs/heads/*:refs/heads/*",
+          "refs/tags/*:refs/tags/*");
     }
     return commit(repository, id);
   }
@@ -115,7 +120,7 @@ final class GitDownload implements HttpConnectionFactory {
 
   private boolean fetchesById(Repository repository, String id) throws IOException {
     try {
-      fetch(repository, true, id + ":refs/download");
+      fetch(repository, /* isShallow= */ true, id + ":refs/download");
       return true;
     } catch (TransportException refused) {
       return false;
@@ -160,6 +165,7 @@ final class GitDownload implements HttpConnectionFactory {
           continue;
         }
         ObjectLoader blob = repository.open(tree.getObjectId(0));
+        // A file that is too large is left out, and counts only as an entry.
         boolean isSmallEnough = blob.getSize() <= TarArchive.FILE_BYTES_MAX;
         size.add(isSmallEnough ? blob.getSize() : 0);
         if (isSmallEnough && tree.getFileMode(0).equals(FileMode.SYMLINK)) {
