@@ -9,8 +9,8 @@ final class ModuleSize {
   private int entries;
 
   /** Counts one more file or folder. */
-  void add(long size) throws IOException {
-    bytes += size;
+  void add(long entryBytes) throws IOException {
+    bytes += entryBytes;
     if (bytes > TarArchive.BYTES_MAX) {
       throw new IOException("it unpacks to more than " + (TarArchive.BYTES_MAX >> 20) + " MiB");
     }

@@ -60,6 +60,7 @@ final class ModuleSources {
     return new InRegistry(
         Host.registry(Optional.ofNullable(registry.group("host")).orElse("registry.terraform.io")),
         registry.group("module"),
+        // The constraint must name exactly one version.
         Source.pinned(module.version()).replaceFirst("^v", ""));
   }
 
@@ -78,13 +79,24 @@ final class ModuleSources {
     return URLDecoder.decode(parameter.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
+  /**
+   * A module in a Git repository.
+   *
+   * @param ref a tag or a commit
+   */
   private record InGit(URI url, String ref) implements Source {
     @Override
     public byte[] download(Network network) throws IOException {
-      return packed(new GitDownload(url, network).pinned(ref), "");
+      return packed(new GitDownload(url, network).pinned(ref), /* folder= */ "");
     }
   }
 
+  /**
+   * A module in a Terraform registry.
+   *
+   * @param url the URL of the registry
+   * @param module its namespace, name and provider, such as {@code terraform-aws-modules/vpc/aws}
+   */
   private record InRegistry(URI url, String module, String version) implements Source {
     @Override
     public byte[] download(Network network) throws IOException {
@@ -154,6 +166,7 @@ final class ModuleSources {
         // One byte more than the limit lets the size check see that an entry exceeds it.
         byte[] content = zip.readNBytes(TarArchive.BYTES_MAX + 1);
         size.add(content.length);
+        // A single file above the size limit is left out, without failing the download.
         if (!entry.isDirectory() && content.length <= TarArchive.FILE_BYTES_MAX) {
           RepositoryPath.resolve("", entry.getName()).ifPresent(path -> files.put(path, content));
         }

@@ -63,7 +63,9 @@ record Network(Predicate<Host> allowed, DownloadLimits limits, LongConsumer rece
     return get(url, Map.of());
   }
 
-  /** Sends a request. Its headers are not passed on to another host. */
+  /**
+   * Sends a request. Its headers are not passed on to another host, because they may hold a token.
+   */
   Response get(URI requestedUrl, Map<String, String> headers) throws IOException {
     URI url = requestedUrl;
     for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {

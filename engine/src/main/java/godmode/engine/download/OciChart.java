@@ -88,6 +88,7 @@ record OciChart(URI url, String repository, String reference) implements Source 
     URI target = url.resolve("v2/" + repository + "/" + path);
     Network.Response response = network.get(target, headers);
     String challenge = response.header("WWW-Authenticate").orElse("");
+    // Only a bearer token can be had anonymously; any other challenge needs credentials.
     if (response.status() != 401 || !challenge.toLowerCase(Locale.ROOT).startsWith("bearer ")) {
       return response;
     }
@@ -96,7 +97,7 @@ record OciChart(URI url, String repository, String reference) implements Source 
     return network.get(response.url(), headers);
   }
 
-  private String token(String challenge, URI challenger, Network network) throws IOException {
+  private String token(String challenge, URI challengingUrl, Network network) throws IOException {
     Map<String, String> parameters = new HashMap<>();
     CHALLENGE_PARAMETER
         .matcher(challenge)
@@ -106,7 +107,8 @@ record OciChart(URI url, String repository, String reference) implements Source 
                 parameters.put(parameter.group(1).toLowerCase(Locale.ROOT), parameter.group(2)));
     String realm = parameters.get("realm");
     if (realm == null) {
-      throw new IOException(Host.of(challenger) + " demands a token and does not say from where");
+      throw new IOException(
+          Host.of(challengingUrl) + " demands a token and does not say from where");
     }
     String query =
         "scope="
@@ -114,7 +116,7 @@ record OciChart(URI url, String repository, String reference) implements Source 
             + (parameters.containsKey("service")
                 ? "&service=" + encoded(parameters.get("service"))
                 : "");
-    URI issuer = Network.resolve(challenger, realm + (realm.contains("?") ? "&" : "?") + query);
+    URI issuer = Network.resolve(challengingUrl, realm + (realm.contains("?") ? "&" : "?") + query);
     try (Network.Response response = network.get(issuer)) {
       ConfigNode tokenResponse = response.json();
       Host host = Host.of(issuer);

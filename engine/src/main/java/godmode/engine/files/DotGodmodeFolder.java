@@ -106,11 +106,11 @@ public record DotGodmodeFolder(Path root) {
     Optional<String> text = text(path);
     // An empty text is valid only as a part of a record, which has no required fields.
     return text.isEmpty()
-        ? reading(path, "", DesignRecord.Kind.PART)
+        ? reading(path, /* text= */ "", DesignRecord.Kind.PART)
         : reading(path, text.get(), DesignRecord.Kind.RECORD);
   }
 
-  /** A notice if the record has an older format version. */
+  /** Returns a notice if the record has an older format version. */
   public List<RunNotice> upgrade(String system, DesignRecord.ReadResult record) {
     return record.schema() == DesignRecordSchema.VERSION
         ? List.of()
@@ -122,7 +122,7 @@ public record DotGodmodeFolder(Path root) {
                     + " and was read as schema "
                     + DesignRecordSchema.VERSION
                     + "; a design that is written has the new form, with comments and order kept",
-                false));
+                /* defect= */ false));
   }
 
   public static DeclaredValues declarations(String path, String text, DesignRecord.Kind kind) {
@@ -156,6 +156,9 @@ public record DotGodmodeFolder(Path root) {
         .orElse(Config.NONE);
   }
 
+  /**
+   * Parses the text of a file into a result {@code R} that has both its content and its problems.
+   */
   private interface Reader<R> {
     R read(String file, String text);
   }

@@ -32,7 +32,7 @@ public final class IgnoreFilteredSnapshot implements RepositorySnapshot {
 
   @Override
   public Optional<SourceFile> file(String path) {
-    // The user named the values files explicitly, so ignore patterns do not apply to them.
+    // The user named the Helm values files explicitly, so ignore patterns do not apply to them.
     return isReviewed(path) || valuesFiles().contains(path)
         ? unfiltered.file(path)
         : Optional.empty();

@@ -49,11 +49,11 @@ record Addition(SourceLocation at, Function<String, List<NewText>> edit, List<Ca
   }
 
   Addition withStep(String step) {
-    return with(new Caution(step, false));
+    return with(new Caution(step, /* needsDecision= */ false));
   }
 
   Addition withDecision(String step) {
-    return with(new Caution(step, true));
+    return with(new Caution(step, /* needsDecision= */ true));
   }
 
   private Addition with(Caution caution) {

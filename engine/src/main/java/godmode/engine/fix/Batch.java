@@ -9,10 +9,12 @@ final class Batch {
   /**
    * What an edit can affect.
    *
-   * @param components those that it may change
-   * @param related other components that affect these, or share text with them
-   * @param files those that it changes, or that define its components
-   * @param needsWholeFiles whether it can affect anything in these files
+   * @param splices its replacements of text ranges
+   * @param components the components that it may change
+   * @param related the stores that these use, and the components that share text with them, as
+   *     through a YAML anchor
+   * @param files the files that it changes, or that define its components
+   * @param needsWholeFiles whether it can affect anything in these files, as a changed variable can
    */
   record Footprint(
       List<Splice> splices,
@@ -21,6 +23,7 @@ final class Batch {
       Set<String> files,
       boolean needsWholeFiles) {}
 
+  // These four fields are the unions of the footprints of the edits that were added.
   private final SpliceSet splices = new SpliceSet();
   private final Set<String> components = new HashSet<>();
   private final Set<String> related = new HashSet<>();
@@ -32,6 +35,8 @@ final class Batch {
   boolean accepts(Footprint edit) {
     // Two edits may share a file unless one of them can affect anything in it.
     Set<String> conflictingFiles = edit.needsWholeFiles() ? files : wholeFiles;
+    // No edit may change a component that another one changes or is related to, or else the review
+    // could not tell which edit had an effect. The replaced text ranges must not conflict either.
     return edit.components().stream()
             .noneMatch(it -> components.contains(it) || related.contains(it))
         && edit.related().stream().noneMatch(components::contains)

@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 /**
  * One unverified way to fix a finding.
  *
+ * @param splices the replacements of text ranges that make up the edit
  * @param fix the fix of the finding, with the steps and the applicability that this edit has
- * @param components those that it may change
+ * @param components the ids of the components that it may change
  * @param changesSharedValue whether it changes a variable that may have several uses
  * @param followUps how many edits it includes for findings that it would cause otherwise
  */
@@ -28,6 +29,7 @@ record Candidate(
    * @param combined the splices of both
    */
   Candidate then(Candidate next, List<Splice> combined) {
+    // The next action is not repeated if the description already includes it.
     Fix combinedFix =
         new Fix(
             fix.action().contains(next.fix.action())
@@ -38,7 +40,7 @@ record Candidate(
             Stream.concat(fix.steps().stream(), next.fix.steps().stream()).distinct().toList(),
             fix.alternatives(),
             fix.changes(),
-            List.of());
+            /* edits= */ List.of());
     Set<String> allComponents = new HashSet<>(components);
     allComponents.addAll(next.components);
     return new Candidate(

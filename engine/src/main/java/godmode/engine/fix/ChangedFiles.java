@@ -28,16 +28,20 @@ import org.eclipse.jgit.util.QuotedString;
 /** The new texts of the files that fixes change, which can be written or printed as a patch. */
 public final class ChangedFiles {
   private static final FileEncoding NEW_FILE_ENCODING =
-      new FileEncoding(StandardCharsets.UTF_8, "");
+      new FileEncoding(StandardCharsets.UTF_8, /* mark= */ "");
 
   private final Session session;
+
+  /** The repository before the fixes. */
   private final EditedSnapshot original;
+
   private final SortedMap<String, String> newTextsByPath;
 
   /**
    * A patch for {@code git apply}.
    *
-   * @param lacksContext whether it needs {@code --unidiff-zero}, because a secret follows a change
+   * @param lacksContext whether it needs {@code --unidiff-zero}, because the context lines after a
+   *     change were left out to hide a secret
    */
   public record GitPatch(String text, boolean lacksContext) {}
 
@@ -68,6 +72,7 @@ public final class ChangedFiles {
       if (!encoding.charset().equals(StandardCharsets.UTF_8)) {
         throw new UserError(file + " is not UTF-8, so it cannot be part of a patch; use --apply");
       }
+      // The mark is the byte order mark, which a patch must include in the first line.
       String oldText = encoding.mark() + original.textOrEmpty(file);
       List<Splice> splices = Splice.between(file, oldText, encoding.mark() + entry.getValue());
       FileDiff diff = new FileDiff(secrets, file, new FileDiff.OldText(oldText), splices);

@@ -23,11 +23,19 @@ import java.util.stream.Stream;
  * the locations of those values. It shows whether a fix changed components that it should not.
  */
 final class ChangedSubjects {
+
+  /**
+   * Identifies a subject across both reviews.
+   *
+   * @param id the id of the subject
+   * @param component the id of the component that findings about the subject belong to
+   */
   private record Key(Environment environment, String id, String component) {}
 
   /** Lines move, so a place of the old text is never the same as one of the new text. */
   private record Place(SourceLocation at, boolean isOld) {}
 
+  /** A subject whose facts changed, with the locations of the old and the new values. */
   private record Changed(RuleSubject subject, Set<Place> places) {}
 
   private final List<Changed> changedSubjects = new ArrayList<>();
@@ -47,6 +55,7 @@ final class ChangedSubjects {
     Map<Key, RuleSubject> subjects = new HashMap<>();
     for (Design design : review.designs()) {
       for (RuleSubject subject : design.subjects()) {
+        // A subject without a component cannot be attributed to one, so it is not compared.
         if (!subject.component().isEmpty()) {
           subjects.put(new Key(design.environment(), subject.id(), subject.component()), subject);
         }
@@ -68,8 +77,8 @@ final class ChangedSubjects {
         it -> oldValues.getOrDefault(it, List.of()).equals(newValues.get(it)));
     Set<Place> places = new HashSet<>();
     for (Attribute<?> attribute : changedAttributes) {
-      before.forEach(it -> addPlaces(it.fact(attribute), true, places));
-      after.forEach(it -> addPlaces(it.fact(attribute), false, places));
+      before.forEach(it -> addPlaces(it.fact(attribute), /* isOld= */ true, places));
+      after.forEach(it -> addPlaces(it.fact(attribute), /* isOld= */ false, places));
     }
     Changed changed = new Changed((after.isEmpty() ? before : after).get(0), places);
     changedSubjects.add(changed);
@@ -81,6 +90,7 @@ final class ChangedSubjects {
     Target.sites(fact).forEach(site -> places.add(new Place(site.at().written(), isOld)));
   }
 
+  /** Returns the values of each fact as text; there are several if its sources disagree. */
   private static Map<Attribute<?>, List<String>> values(List<RuleSubject> subjects) {
     Map<Attribute<?>, List<String>> values = new HashMap<>();
     for (RuleSubject subject : subjects) {

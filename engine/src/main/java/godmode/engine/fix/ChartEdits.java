@@ -45,7 +45,12 @@ final class ChartEdits {
     this.catalog = catalog;
   }
 
-  /** Returns the chart values that achieve a change; empty if no chart has any for it. */
+  /**
+   * Returns the chart values that achieve a change; empty if no chart has any for it.
+   *
+   * @param target the attribute to change and its new value; its owners are the affected component
+   *     in each environment
+   */
   List<Assignment> of(Target target, Finding finding) {
     // The orchestrator fact of a component points at the line that installs its chart.
     List<SourceLocation> chartReferences =
@@ -59,6 +64,8 @@ final class ChartEdits {
     for (ExternalChart chart : chartReferences.isEmpty() ? List.<ExternalChart>of() : charts()) {
       if (chartReferences.contains(chart.at())
           && appliesToFinding(chart, finding, chartReferences)) {
+        // A chart may also deploy a ZooKeeper for its server. Only the one that the finding is
+        // about counts.
         ChartServer.of(chart, catalog).stream()
             .flatMap(it -> Stream.concat(Stream.of(it), it.coordinator(catalog).stream()))
             .filter(it -> target.runs(it.technology().id()))
@@ -70,7 +77,10 @@ final class ChartEdits {
     return assignments;
   }
 
-  /** A chart without values for an environment is the same in all of them. */
+  /**
+   * Whether this installation of a chart is for an environment of the finding. If no installation
+   * is, the chart has no values for those environments, so every installation applies.
+   */
   private boolean appliesToFinding(
       ExternalChart chart, Finding finding, List<SourceLocation> chartReferences) {
     return finding.environments().stream().anyMatch(chart.environment()::selects)
@@ -83,6 +93,7 @@ final class ChartEdits {
     if (charts == null) {
       charts =
           ParsedRepository.of(snapshot).of(KubernetesObjects.class).stream()
+              // These are the charts that are installed, but are not in the repository.
               .flatMap(it -> it.absent().stream())
               .toList();
     }
@@ -105,7 +116,7 @@ final class ChartEdits {
   Addition insert(Assignment assignment) {
     ExternalChart chart = assignment.chart();
     List<String> keys = List.of(assignment.path().split("\\.", -1));
-    String value = Literals.scalar(assignment.value(), false);
+    String value = Literals.scalar(assignment.value(), /* isJson= */ false);
     for (ConfigNode values : chart.values()) {
       if (values.isMapping() && !values.entries().isEmpty()) {
         ConfigNode.Entry firstEntry = values.entries().get(0);
@@ -116,6 +127,7 @@ final class ChartEdits {
     }
     // A dependency in Chart.yaml takes its values from the values.yaml beside that file.
     String parentValuesFile = chart.at().file().replaceFirst("Chart\\.yaml$", "values.yaml");
+    // The name did not change, so the chart is not installed by a Chart.yaml.
     if (parentValuesFile.equals(chart.at().file())) {
       throw new EditRefused("the repository has no values for the chart " + chart.name());
     }
@@ -125,6 +137,7 @@ final class ChartEdits {
 
   private static List<String> pathOfEnclosingMapping(YamlSource yaml, ConfigNode.Entry entry) {
     List<String> path = yaml.pathAt(entry.keyPlace());
+    // The first entry must be found at its own location, or the path to it cannot be trusted.
     if (path.isEmpty() || !path.get(path.size() - 1).equals(entry.key())) {
       throw new EditRefused("the values in " + yaml.file() + " are not a plain mapping");
     }

@@ -12,7 +12,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Moves the data of a StatefulSet, or of a Deployment with one pod, to a volume claim. */
+/**
+ * Moves the data of a StatefulSet, or of a Deployment with one pod, to a volume claim. A {@code
+ * List<String>} is a path of keys and indexes in a YAML document, and {@code POD} is the path of
+ * the pod's spec. An edit that is not safe throws {@link EditRefused}.
+ */
 final class ClaimEdits {
   /** No file says how much data there will be, so the steps ask to check it. */
   private static final String SIZE = "10Gi";
@@ -48,6 +52,7 @@ final class ClaimEdits {
             .filter(it -> containers.size() == 1 || hasImage(yaml, it, images))
             .findFirst()
             .orElseThrow(() -> new EditRefused("the container of the server is unknown"));
+    // This is the data directory, or the folder above a PGDATA that is a subdirectory.
     String folder = VolumePermissions.mountPoint(yaml, container, directory);
     Addition dataMount = claimAddition(snapshot, at, yaml, container, folder);
     return logDirectory
@@ -59,6 +64,7 @@ final class ClaimEdits {
       YamlSource yaml, List<String> container, String directory, String logDirectory) {
     List<String> mounts = path(container, "volumeMounts");
     List<String> dataMount = mountAt(yaml, mounts, directory).orElseThrow();
+    // A log below the data mount is already on the claim.
     if (mountAt(yaml, mounts, logDirectory).equals(Optional.of(dataMount))) {
       return yaml;
     }
@@ -115,7 +121,8 @@ final class ClaimEdits {
     YamlSource workload = YamlSource.at(snapshot.text(at.file()), at);
     List<String> path = workload.pathAt(at);
     int mountsIndex = path.indexOf("volumeMounts");
-    // The path must be POD, "containers", an index, "volumeMounts" and an index.
+    // A Helm template cannot be edited here. The path must be POD, "containers", an index,
+    // "volumeMounts" and an index.
     if (workload.isTemplate() || mountsIndex != POD.size() + 2 || path.size() < mountsIndex + 2) {
       return Optional.empty();
     }
@@ -154,6 +161,8 @@ final class ClaimEdits {
       YamlSource workload,
       List<String> container,
       String directory) {
+    // A Deployment gets a separate claim, but an existing one that nothing uses may be meant for
+    // it.
     if (WorkloadEdits.is(workload, "Deployment")) {
       Manifests.requireAllClaimsUsed(snapshot);
     }
@@ -174,6 +183,7 @@ final class ClaimEdits {
                 + " is enough and that "
                 + storageClass.map("the storage class "::concat).orElse("a default storage class")
                 + " provisions volumes; otherwise the pod stays pending.");
+    // The edit switches a Deployment to the Recreate strategy, which stops the old pod first.
     return WorkloadEdits.is(workload, "Deployment") && !recreates(workload)
         ? addition.withStep(
             "Expect a short outage with every update: two pods must not share the claim.")

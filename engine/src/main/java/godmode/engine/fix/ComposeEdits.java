@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Edits of Compose services that are more than a new value for a setting. */
+/**
+ * Edits of Compose services that are more than a new value for a setting. A {@code List<String>} is
+ * a path of keys in a YAML document, and a {@link Span} is a range of its text.
+ */
 final class ComposeEdits {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
@@ -26,7 +29,12 @@ final class ComposeEdits {
     return path.size() > 1 && path.get(0).equals("services");
   }
 
-  /** Mounts a named volume in the file that has the mounts of the project, and declares it. */
+  /**
+   * Mounts a named volume in the file that has the mounts of the project, and declares it.
+   *
+   * @param at a location inside the service
+   * @param nameSuffix the end of the volume's name, such as {@code data} or {@code log}
+   */
   static List<Addition> namedVolume(
       EditedSnapshot snapshot, SourceLocation at, String nameSuffix, String directory) {
     YamlSource yaml = YamlSource.at(snapshot.text(at.file()), at);
@@ -49,6 +57,7 @@ final class ComposeEdits {
     // The override of compose.yaml is compose.override.yaml.
     SourceLocation override =
         SourceLocation.startOf(at.file().replaceFirst("(\\.\\w+)$", ".override$1"));
+    // Some projects keep all their mounts in the override file, so the new one goes there too.
     boolean mountsInOverride =
         snapshot.file(override.file()).isPresent()
             && !hasMounts(yaml)
@@ -57,6 +66,7 @@ final class ComposeEdits {
     SourceLocation mountLocation = mountsInOverride ? override : at;
     return List.of(
         Addition.ofYaml(mountLocation, it -> mount(it, service, name, directory)),
+        // The declaration joins the existing ones, or else goes into the file with the mount.
         Addition.ofYaml(
             SourceLocation.startOf((declaredVolumes.isEmpty() ? mountLocation : at).file()),
             it -> declare(it, name)));
@@ -106,6 +116,7 @@ final class ComposeEdits {
           YamlSource yaml = YamlSource.at(text, site.at());
           List<String> valuePath = yaml.pathAt(site.at());
           // In the path of a value, the service's name comes second, after "services".
+          // The address must be a scalar of a Compose service, whose name can then replace it.
           if (!isService(valuePath) || yaml.scalar(valuePath).isEmpty()) {
             throw new EditRefused("the name that clients connect to is unknown");
           }
@@ -138,6 +149,8 @@ final class ComposeEdits {
           }
           Span second = numberedServices.get(1);
           String gap = text.substring(numberedServices.get(0).end(), second.start());
+          // In flow style, the text between the two services is reused as the separator, so it must
+          // be only a comma.
           if (inBraces && !gap.strip().equals(",")) {
             throw new EditRefused("the two services are not written one after the other");
           }
@@ -148,6 +161,9 @@ final class ComposeEdits {
         });
   }
 
+  /**
+   * Returns the blank lines between two services; nothing if a comment or another key lies there.
+   */
   private static String blankLines(String gap) {
     return gap.isBlank() ? gap.substring(gap.indexOf('\n') + 1) : "";
   }

@@ -80,7 +80,8 @@ record FileFunctions(
   private Value render(String path, String text, Value variables) {
     // A template sees only the variables passed to it, which the first name of a reference selects.
     Scope scope =
-        (path2, place) -> new Scope.Found(variables.get(path2.get(0), place), /* names= */ 1);
+        (reference, place) ->
+            new Scope.Found(variables.get(reference.get(0), place), /* names= */ 1);
     return new Evaluator(scope, budget, typing).evaluate(files.template(path, text));
   }
 }
