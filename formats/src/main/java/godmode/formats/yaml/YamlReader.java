@@ -86,7 +86,8 @@ public final class YamlReader {
       problems.addAll(stream.problems());
       notices.addAll(stream.notices());
       nodeCount += stream.nodes();
-      // What follows a broken document of a template would only be more nonsense.
+      // The failed line is negative if no document is malformed. What follows a malformed document
+      // of a template would not parse either.
       boolean shouldResume = stream.failedLine() >= 0 && !isTemplate;
       int nextSeparator = shouldResume ? separatorAfter(remainingText, stream.failedLine()) : -1;
       if (nextSeparator < 0
