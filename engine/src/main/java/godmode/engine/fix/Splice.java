@@ -19,7 +19,7 @@ record Splice(Span range, String text) {
 
   /** The splices that turn one text into another, in the order of the text. */
   static List<Splice> between(String file, String before, String after) {
-    return between(file, before, after, 0, 0);
+    return between(file, before, after, /* prefixLength= */ 0, /* suffixLength= */ 0);
   }
 
   /** The same, if this many characters at the start and at the end are known to be unchanged. */
@@ -31,6 +31,7 @@ record Splice(Span range, String text) {
             prefixLength,
             before.substring(prefixLength, before.length() - suffixLength),
             after.substring(prefixLength, after.length() - suffixLength));
+    // Replacing an empty range with nothing means that the texts are equal.
     if (wholeChange.start() == wholeChange.end() && wholeChange.text.isEmpty()) {
       return List.of();
     }
@@ -43,6 +44,7 @@ record Splice(Span range, String text) {
     int[] newLineStarts = lineStarts(wholeChange.text);
     List<Splice> splices = new ArrayList<>();
     for (var edit : changedLines(oldText, wholeChange.text)) {
+      // In JGit's edits, A is the range of lines in the old text, and B that in the new one.
       int start = oldLineStarts[edit.getBeginA()];
       splices.add(
           trimmed(
@@ -55,40 +57,45 @@ record Splice(Span range, String text) {
     return splices;
   }
 
+  /**
+   * The splice that turns the old text, which starts at an offset of the file, into the new one,
+   * without their common start and end.
+   */
   private static Splice trimmed(String file, int offset, String oldText, String newText) {
     int shorter = Math.min(oldText.length(), newText.length());
-    int head = commonHead(oldText, newText, shorter);
-    int tail = commonTail(oldText, newText, shorter - head);
+    int prefixLength = commonHead(oldText, newText, shorter);
+    int suffixLength = commonTail(oldText, newText, shorter - prefixLength);
     return new Splice(
-        new Span(file, offset + head, offset + oldText.length() - tail),
-        newText.substring(head, newText.length() - tail));
+        new Span(file, offset + prefixLength, offset + oldText.length() - suffixLength),
+        newText.substring(prefixLength, newText.length() - suffixLength));
   }
 
   /** Compares blocks of halving size, which is much quicker than single characters. */
   private static int commonHead(String oldText, String newText, int limit) {
-    int head = 0;
-    for (int block = 4096; block > 0; block /= 2) {
-      while (head + block <= limit && isSame(oldText, head, newText, head, block)) {
-        head += block;
+    int prefixLength = 0;
+    for (int blockSize = 4096; blockSize > 0; blockSize /= 2) {
+      while (prefixLength + blockSize <= limit
+          && isSame(oldText, prefixLength, newText, prefixLength, blockSize)) {
+        prefixLength += blockSize;
       }
     }
-    return head;
+    return prefixLength;
   }
 
   private static int commonTail(String oldText, String newText, int limit) {
-    int tail = 0;
-    for (int block = 4096; block > 0; block /= 2) {
-      while (tail + block <= limit
+    int suffixLength = 0;
+    for (int blockSize = 4096; blockSize > 0; blockSize /= 2) {
+      while (suffixLength + blockSize <= limit
           && isSame(
               oldText,
-              oldText.length() - tail - block,
+              oldText.length() - suffixLength - blockSize,
               newText,
-              newText.length() - tail - block,
-              block)) {
-        tail += block;
+              newText.length() - suffixLength - blockSize,
+              blockSize)) {
+        suffixLength += blockSize;
       }
     }
-    return tail;
+    return suffixLength;
   }
 
   private static boolean isSame(
@@ -144,6 +151,7 @@ record Splice(Span range, String text) {
    * two edits that open the same key would write it twice.
    */
   boolean isCompatibleWith(Splice other) {
+    // Ranges that do not even touch are independent.
     if (end() < other.start() || other.end() < start()) {
       return true;
     }

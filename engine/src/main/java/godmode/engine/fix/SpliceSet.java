@@ -21,10 +21,14 @@ final class SpliceSet {
     return set;
   }
 
+  /** Whether these splices conflict with none of the set. */
   boolean accepts(List<Splice> splices) {
     for (Splice splice : splices) {
       for (List<Splice> earlier :
-          splicesByStart(splice.file()).headMap(splice.end(), true).descendingMap().values()) {
+          splicesByStart(splice.file())
+              .headMap(splice.end(), /* inclusive= */ true)
+              .descendingMap()
+              .values()) {
         if (!earlier.stream().allMatch(splice::isCompatibleWith)) {
           return false;
         }
@@ -40,8 +44,8 @@ final class SpliceSet {
   void add(List<Splice> splices) {
     for (Splice splice : splices) {
       byFile
-          .computeIfAbsent(splice.file(), it -> new TreeMap<>())
-          .computeIfAbsent(splice.start(), it -> new ArrayList<>())
+          .computeIfAbsent(splice.file(), unused -> new TreeMap<>())
+          .computeIfAbsent(splice.start(), unused -> new ArrayList<>())
           .add(splice);
     }
   }
@@ -68,12 +72,12 @@ final class SpliceSet {
 
   String applyTo(String file, String oldText) {
     StringBuilder text = new StringBuilder(oldText.length() + 256);
-    int copied = 0;
+    int copiedUpTo = 0;
     for (Splice splice : inOrder(file)) {
-      text.append(oldText.substring(copied, splice.start())).append(splice.text());
-      copied = splice.end();
+      text.append(oldText.substring(copiedUpTo, splice.start())).append(splice.text());
+      copiedUpTo = splice.end();
     }
-    return text.append(oldText.substring(copied)).toString();
+    return text.append(oldText.substring(copiedUpTo)).toString();
   }
 
   /**
@@ -83,6 +87,7 @@ final class SpliceSet {
    * @return empty if it touches the new text of a splice that is not kept
    */
   Optional<Splice> withOnly(List<Splice> kept, Splice later) {
+    // These count the characters gained so far: by all splices, and by those that are not kept.
     int growth = 0;
     int droppedGrowth = 0;
     for (Splice applied : inOrder(later.file())) {
@@ -105,8 +110,9 @@ final class SpliceSet {
   static List<Splice> between(EditedSnapshot snapshot, Map<String, String> texts) {
     return texts.entrySet().stream()
         .flatMap(
-            it ->
-                Splice.between(it.getKey(), snapshot.textOrEmpty(it.getKey()), it.getValue())
+            newText ->
+                Splice.between(
+                    newText.getKey(), snapshot.textOrEmpty(newText.getKey()), newText.getValue())
                     .stream())
         .toList();
   }

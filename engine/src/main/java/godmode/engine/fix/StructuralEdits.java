@@ -28,13 +28,14 @@ final class StructuralEdits {
     if (attribute.equals(Attributes.PERSISTENT)) {
       return VolumeEdits.add(target, snapshot);
     } else if (attribute.equals(Attributes.HOST_PATH)) {
-      return editEachSite(target, it -> ClaimEdits.replaceHostPath(snapshot, it.at()));
+      return editEachSite(target, site -> ClaimEdits.replaceHostPath(snapshot, site.at()));
     } else if (attribute.equals(Attributes.PROXY_RETRIES)) {
-      return editEachSite(target, it -> RouteEdits.retryOnlyUnsent(it.at()));
+      return editEachSite(target, site -> RouteEdits.retryOnlyUnsent(site.at()));
     } else if (attribute.equals(Attributes.ADVERTISED_ADDRESS)) {
       return editEachSite(target, ComposeEdits::advertiseService);
     } else if (attribute.equals(Attributes.SENTINELS) && isInCompose(target, snapshot)) {
-      return editEachSite(target, it -> ComposeEdits.thirdService(it.at()));
+      // Compose runs each Sentinel as a service of its own, so one more needs a new service.
+      return editEachSite(target, site -> ComposeEdits.thirdService(site.at()));
     } else if (target.value().isEmpty()) {
       // An empty value asks for the setting to be removed.
       return editEachSite(
@@ -49,6 +50,8 @@ final class StructuralEdits {
           .flatMap(at -> ClaimEdits.remount(snapshot, at, target.value()).stream())
           .toList();
     } else if (attribute.equals(Attributes.MEMBERS) && RiskTasks.isRisk(finding)) {
+      // A risk is a weakness from the failure analysis that is wrapped as a finding. Its fix may
+      // need a "replicas" field that the file lacks.
       return WorkloadEdits.missingReplicas(target, snapshot);
     } else if (attribute.equals(Attributes.MAX_UNAVAILABLE)
         && RiskTasks.isRisk(finding)
@@ -85,11 +88,12 @@ final class StructuralEdits {
   private static void requireJoiningMembers(
       Target target, Finding finding, EditedSnapshot snapshot) {
     boolean updatesPeers =
-        finding.remedy().changes().stream().anyMatch(it -> it.attribute().equals(Attributes.PEERS));
+        finding.remedy().changes().stream()
+            .anyMatch(site -> site.attribute().equals(Attributes.PEERS));
     // A single member has nobody to join, and a fix that updates the peers makes it join.
     if (!updatesPeers
         && !target.value().equals("1")
-        && target.sites().stream().anyMatch(it -> VolumeEdits.isWorkload(snapshot, it.at()))) {
+        && target.sites().stream().anyMatch(site -> VolumeEdits.isWorkload(snapshot, site.at()))) {
       throw new EditRefused("a new member needs its own configuration to join the others");
     }
   }

@@ -56,13 +56,16 @@ final class SyntaxCheck {
   static Optional<String> problem(EditedSnapshot snapshot, Map<String, String> texts) {
     return texts.entrySet().stream()
         .flatMap(
-            it -> problem(it.getKey(), snapshot.textOrEmpty(it.getKey()), it.getValue()).stream())
+            newText ->
+                problem(
+                    newText.getKey(), snapshot.textOrEmpty(newText.getKey()), newText.getValue())
+                    .stream())
         .findFirst();
   }
 
   static Optional<String> problem(String file, String before, String after) {
     return FORMATS.stream()
-        .filter(it -> it.applies().test(file, before))
+        .filter(candidate -> candidate.applies().test(file, before))
         .filter(
             format -> {
               int errors = format.errors().applyAsInt(file, after);
@@ -70,13 +73,14 @@ final class SyntaxCheck {
                   && (before.isEmpty() || errors > format.errors().applyAsInt(file, before));
             })
         .findFirst()
-        .map(it -> file + " would not be valid " + it.name() + " after the edit");
+        .map(format -> file + " would not be valid " + format.name() + " after the edit");
   }
 
   private static BiPredicate<String, String> endsIn(String extensions) {
     return (file, text) -> file.toLowerCase(Locale.ROOT).matches(".*\\.(" + extensions + ")");
   }
 
+  /** Whether a text is exactly one JSON value. */
   private static boolean isJson(String text) {
     try (JsonParser parser = JSON.createParser(text)) {
       return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
@@ -92,8 +96,8 @@ final class SyntaxCheck {
         text,
         (name, content) ->
             FORMATS.stream()
-                .filter(it -> it.applies().test(name, content))
-                .mapToInt(it -> it.errors().applyAsInt(name, content))
+                .filter(format -> format.applies().test(name, content))
+                .mapToInt(format -> format.errors().applyAsInt(name, content))
                 .sum());
   }
 
@@ -107,7 +111,7 @@ final class SyntaxCheck {
     long distinct = body.attributes().stream().map(Body.Attribute::name).distinct().count();
     return body.attributes().size()
         - (int) distinct
-        + body.blocks().stream().mapToInt(it -> repeatedArguments(it.body())).sum();
+        + body.blocks().stream().mapToInt(block -> repeatedArguments(block.body())).sum();
   }
 
   private static int xmlErrors(String file, String text) {

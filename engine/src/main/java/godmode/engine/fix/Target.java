@@ -16,11 +16,16 @@ import java.util.stream.Stream;
 /**
  * One change of a fix, and whose value it changes.
  *
- * @param owners the subject in each environment of the finding
+ * @param owners the store or service that has the value, once for each environment of the finding
  */
 record Target(Fix.Change change, List<RuleSubject> owners) {
 
-  /** A place that gives an attribute a value. */
+  /**
+   * A place that gives an attribute a value.
+   *
+   * @param key the name of the setting as the file spells it; empty if the value has none
+   * @param inference whether the file states the value, or it is a default or an interpretation
+   */
   record Site(SourceLocation at, String key, String value, InferenceLevel inference) {}
 
   /**
@@ -31,10 +36,11 @@ record Target(Fix.Change change, List<RuleSubject> owners) {
     List<RuleSubject> candidates = review.having(change.attribute(), change.places(), finding);
     String ownerId =
         candidates.isEmpty()
-                || candidates.stream().anyMatch(it -> it.id().equals(finding.subject()))
+                || candidates.stream()
+                    .anyMatch(candidate -> candidate.id().equals(finding.subject()))
             ? finding.subject()
             : candidates.stream()
-                .filter(it -> it.id().equals(finding.component()))
+                .filter(candidate -> candidate.id().equals(finding.component()))
                 .findFirst()
                 .orElse(candidates.get(0))
                 .id();
@@ -51,7 +57,8 @@ record Target(Fix.Change change, List<RuleSubject> owners) {
 
   /** Whether the owner runs a technology of the catalog. */
   boolean runs(String technology) {
-    return owners.stream().anyMatch(it -> it instanceof Cluster store && store.runs(technology));
+    return owners.stream()
+        .anyMatch(owner -> owner instanceof Cluster store && store.runs(technology));
   }
 
   /** Where the current value comes from. */
@@ -67,11 +74,17 @@ record Target(Fix.Change change, List<RuleSubject> owners) {
   static Stream<Site> sites(Fact<?> fact) {
     return sides(fact).stream()
         .flatMap(
-            side ->
-                side.reasons().stream()
+            knownValue ->
+                knownValue.reasons().stream()
                     .filter(FactOrigin.Detected.class::isInstance)
                     .map(FactOrigin.Detected.class::cast)
-                    .map(it -> new Site(it.at(), it.key(), text(side.known()), it.directness())));
+                    .map(
+                        origin ->
+                            new Site(
+                                origin.at(),
+                                origin.key(),
+                                text(knownValue.known()),
+                                origin.directness())));
   }
 
   /** Files count durations in seconds. */
@@ -79,7 +92,9 @@ record Target(Fix.Change change, List<RuleSubject> owners) {
     return value instanceof Duration duration ? "" + duration.toSeconds() : value.toString();
   }
 
-  /** One for a known fact, and several if files disagree. */
+  /**
+   * The values of a fact: none if it is unknown, one if it is known, and several if files disagree.
+   */
   static <T> List<Fact.Known<T>> sides(Fact<T> fact) {
     return fact.match(List::of, Fact.Disputed::sides, unknown -> List.of());
   }

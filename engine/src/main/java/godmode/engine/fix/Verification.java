@@ -30,7 +30,11 @@ final class Verification {
   private final ReviewIndex before;
   private final ReviewIndex after;
   private final ChangedSubjects changedSubjects;
+
+  /** How the outcomes of failures differ after the edit. */
   private final Map<String, List<Change>> changesByComponent = new HashMap<>();
+
+  /** What rolling out the edit does to the running system. */
   private final Map<String, List<Transition>> transitionsByComponent = new HashMap<>();
 
   Verification(ReviewIndex before, ReviewIndex after) {
@@ -38,10 +42,12 @@ final class Verification {
     this.after = after;
     this.changedSubjects = new ChangedSubjects(before.review(), after.review());
     FailureModel.compare(before.review().designs(), after.review().designs())
-        .forEach(it -> ReviewIndex.add(changesByComponent, it.component(), it));
+        .forEach(change -> ReviewIndex.add(changesByComponent, change.component(), change));
     Transitions.between(revision(before), revision(after))
         .found()
-        .forEach(it -> ReviewIndex.add(transitionsByComponent, it.component(), it));
+        .forEach(
+            transition ->
+                ReviewIndex.add(transitionsByComponent, transition.component(), transition));
   }
 
   private static Revision revision(ReviewIndex index) {
@@ -52,7 +58,7 @@ final class Verification {
   List<Transition> transitions(Set<String> scope) {
     return scope.stream()
         .sorted()
-        .flatMap(it -> transitionsByComponent.getOrDefault(it, List.of()).stream())
+        .flatMap(component -> transitionsByComponent.getOrDefault(component, List.of()).stream())
         .toList();
   }
 
@@ -67,11 +73,11 @@ final class Verification {
   }
 
   private static Stream<Finding> findings(ReviewIndex review, Set<String> scope) {
-    return scope.stream().sorted().flatMap(it -> review.findingsOf(it).stream());
+    return scope.stream().sorted().flatMap(component -> review.findingsOf(component).stream());
   }
 
   private boolean isAdded(Finding finding) {
-    return !finding.environments().stream().allMatch(it -> wasFound(finding, it));
+    return !finding.environments().stream().allMatch(environment -> wasFound(finding, environment));
   }
 
   /** The components that the fix of a finding may change. */
@@ -85,13 +91,17 @@ final class Verification {
         .filter(change -> change.attribute().equals(Attributes.SENTINELS))
         .flatMap(change -> definedAt(change.places(), finding, review))
         .forEach(components::add);
+    // A finding about a server may be fixed by resizing the connection pools of its clients.
     finding.remedy().changes().stream()
         .flatMap(change -> LimitSettings.poolOwners(change, review.review()))
         .forEach(components::add);
     return components;
   }
 
-  /** Sentinels are a component of their own, but their number is a fact of the server. */
+  /**
+   * The components that are defined at these places. Sentinels are a component of their own, but
+   * their number is a fact of the server.
+   */
   private static Stream<String> definedAt(
       List<SourceLocation> places, Finding finding, ReviewIndex review) {
     return Stream.of(Attributes.MEMBERS, Attributes.ORCHESTRATOR)
@@ -102,6 +112,8 @@ final class Verification {
   /** What went wrong beyond the components that may change. */
   Optional<String> problemOutside(Set<String> scope) {
     Review editedReview = after.review();
+    // A review is defective if a part of this program failed. More unread input than before means
+    // that the edit broke a file.
     if (editedReview.isDefective()
         || editedReview.topology().unread().size() > before.review().topology().unread().size()) {
       return Optional.of("the edited files could not be read");
@@ -112,7 +124,7 @@ final class Verification {
         .or(
             () ->
                 added().stream()
-                    .filter(it -> !scope.contains(it.component()))
+                    .filter(finding -> !scope.contains(finding.component()))
                     .findFirst()
                     .map(Verification::causes));
   }
@@ -129,33 +141,36 @@ final class Verification {
   /** What is wrong with the fix of one finding. */
   Optional<String> problem(Finding finding, Set<String> scope) {
     if (after.has(finding)) {
+      // A risk comes from the failure analysis instead of a rule, and is only wrapped as a finding.
       return Optional.of(
           (RiskTasks.isRisk(finding) ? "the risk" : "the finding") + " remains after the edit");
     }
     // A finding also disappears if the edit hides its component or makes the rule undecided.
-    if (!scope.stream().allMatch(it -> before.exists(it) == after.exists(it))
+    if (!scope.stream().allMatch(component -> before.exists(component) == after.exists(component))
         || (after.isUndecided(finding) && !before.isUndecided(finding))
         || !hasValues(finding)) {
       return Optional.of("the edited files do not show the new value");
     }
     List<Change> effects = effects(scope);
-    // A volume trades nothing, unless a store that this one depends on still lacks its own.
+    // The gain from a new volume does not excuse a worse outcome elsewhere.
     boolean addsVolume =
         finding.remedy().changes().stream()
-            .anyMatch(it -> it.attribute().equals(Attributes.PERSISTENT));
+            .anyMatch(change -> change.attribute().equals(Attributes.PERSISTENT));
     boolean improvesSomething =
-        !addsVolume && effects.stream().anyMatch(it -> it.direction() == ChangeDirection.BETTER);
+        !addsVolume
+            && effects.stream().anyMatch(effect -> effect.direction() == ChangeDirection.BETTER);
     return added(scope).stream()
         .findFirst()
         .map(Verification::causes)
         .or(
             () ->
                 effects.stream()
-                    // A worse outcome is acceptable in exchange for a better one, unless it loses
-                    // data.
-                    .filter(it -> it.isFinding() && (it.losesData() || !improvesSomething))
+                    // isFinding means that data or fault tolerance is lost. Less fault tolerance is
+                    // acceptable in exchange for an improvement; data loss never is.
+                    .filter(
+                        effect -> effect.isFinding() && (effect.losesData() || !improvesSomething))
                     .findFirst()
-                    .map(it -> "it would be worse: " + it.message()));
+                    .map(effect -> "it would be worse: " + effect.message()));
   }
 
   /** A setting that is written twice can keep its old value although the finding is gone. */
@@ -163,14 +178,16 @@ final class Verification {
     for (var change : finding.remedy().changes()) {
       List<String> ownerIds =
           Target.of(change, finding, before).owners().stream().map(RuleSubject::id).toList();
+      // Only product settings and counts are read back as they were written, so only they can be
+      // compared as text.
       boolean isComparable =
           change.attribute().isSetting() || change.attribute().type() == Integer.class;
       if (isComparable
           && ownerIds.stream()
               .distinct()
               .flatMap(id -> after.subjects(id, finding).stream())
-              .flatMap(it -> Target.sites(it.fact(change.attribute())))
-              .anyMatch(it -> !Literals.same(it.value(), change.value()))) {
+              .flatMap(owner -> Target.sites(owner.fact(change.attribute())))
+              .anyMatch(site -> !Literals.same(site.value(), change.value()))) {
         return false;
       }
     }
@@ -194,7 +211,7 @@ final class Verification {
   List<Change> effects(Set<String> scope) {
     return scope.stream()
         .sorted()
-        .flatMap(it -> changesByComponent.getOrDefault(it, List.of()).stream())
+        .flatMap(component -> changesByComponent.getOrDefault(component, List.of()).stream())
         .toList();
   }
 

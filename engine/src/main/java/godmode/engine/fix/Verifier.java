@@ -31,14 +31,28 @@ final class Verifier {
   /** How many follow-ups one edit may collect before it is rejected. */
   private static final int FOLLOW_UPS_MAX = 3;
 
-  /** An edit that passed, and what it can affect. */
+  /**
+   * An edit that passed.
+   *
+   * @param footprint the text, components and files that it can affect; edits are independent if
+   *     their footprints do not overlap
+   */
   record Verified(Proposal proposal, Footprint footprint) {}
 
   private final EditedSnapshot snapshot;
+
+  /** The review of the unedited files. */
   private final ReviewIndex review;
+
+  /** Plans edits for the unedited files. */
   private final EditPlanner planner;
+
+  /** Reviews a set of edited files. */
   private final Function<EditedSnapshot, ReviewIndex> reviewer;
+
+  /** Turns a candidate edit that passed into the proposal that is shown to the user. */
   private final Proposals proposals;
+
   private final Set<Job> pendingJobs = new LinkedHashSet<>();
   private final List<Verified> verified = new ArrayList<>();
   private final List<Refusal> refusals = new ArrayList<>();
@@ -70,18 +84,20 @@ final class Verifier {
     }
 
     Footprint footprint() {
-      Set<String> related = new HashSet<>(sharingText);
+      Set<String> relatedComponents = new HashSet<>(sharingText);
       Set<String> paths = new HashSet<>();
-      candidate().splices().forEach(it -> paths.add(it.file()));
-      finding.places().forEach(it -> paths.add(it.file()));
+      candidate().splices().forEach(splice -> paths.add(splice.file()));
+      finding.places().forEach(place -> paths.add(place.file()));
       for (String component : candidate().components()) {
-        related.addAll(review.storesUsedBy(component));
+        relatedComponents.addAll(review.storesUsedBy(component));
         paths.addAll(review.filesOf(component));
       }
+      // A changed variable may be used anywhere in its files, so such an edit claims them whole
+      // too.
       return new Footprint(
           candidate().splices(),
           candidate().components(),
-          related,
+          relatedComponents,
           paths,
           needsWholeFiles || candidate().changesSharedValue());
     }
@@ -126,12 +142,14 @@ final class Verifier {
                     Collections.disjoint(
                         otherJob.candidate().components(), job.candidate().components()))
             .findFirst()
-            .ifPresent(it -> problemsByJob.put(job, Verification.isShared(it.finding.component())));
+            .ifPresent(
+                otherJob ->
+                    problemsByJob.put(job, Verification.isShared(otherJob.finding.component())));
       }
     }
     for (Job job : List.copyOf(pendingJobs)) {
       Optional.ofNullable(problemsByJob.get(job))
-          .ifPresent(it -> reject(job, it, Optional.empty()));
+          .ifPresent(problem -> reject(job, problem, /* replacement= */ Optional.empty()));
     }
   }
 
@@ -144,6 +162,7 @@ final class Verifier {
     Batch batch = new Batch();
     List<Job> independent = new ArrayList<>();
     for (Job job : jobs) {
+      // An edit joins the batch only if nothing that it can affect overlaps with the earlier ones.
       if (batch.tryAdd(job.footprint())) {
         independent.add(job);
       }
@@ -214,6 +233,11 @@ final class Verifier {
     verify(batch.subList(batch.size() / 2, batch.size()));
   }
 
+  /**
+   * Accepts, extends or rejects the edit of a job after its trial.
+   *
+   * @param isAlone whether it was the only edit of the batch
+   */
   private void judge(Job job, Trial trial, boolean isAlone) {
     Candidate candidate = job.candidate();
     Set<String> scope = candidate.components();
@@ -235,9 +259,11 @@ final class Verifier {
             ? followUp(isAlone ? verification.added() : verification.added(scope), trial.planner())
             : Optional.empty();
     Optional<Candidate> withFollowUp =
-        followUp.flatMap(it -> combined(candidate, it, trial.splices()));
+        followUp.flatMap(followUpEdit -> combined(candidate, followUpEdit, trial.splices()));
+    // A follow-up that cannot be combined touches the text of another edit of the batch. The job is
+    // then retried once without other edits in its files.
     if (followUp.isPresent() && withFollowUp.isEmpty() && !job.needsWholeFiles) {
-      job.needsWholeFiles = true; // the follow-up is entangled with another edit of the batch
+      job.needsWholeFiles = true;
     } else {
       reject(job, problem.get(), withFollowUp);
     }
@@ -261,7 +287,8 @@ final class Verifier {
   private static Optional<Candidate> followUp(List<Finding> caused, EditPlanner planner) {
     try {
       // toList() plans every finding, so that a refusal of any of them is noticed.
-      return caused.stream().map(it -> planner.plan(it).get(0)).toList().stream().findFirst();
+      return caused.stream().map(finding -> planner.plan(finding).get(0)).toList().stream()
+          .findFirst();
     } catch (EditRefused refused) {
       return Optional.empty();
     }
@@ -271,7 +298,7 @@ final class Verifier {
   private Optional<Candidate> combined(Candidate first, Candidate followUp, SpliceSet batch) {
     List<Splice> rebasedSplices =
         followUp.splices().stream()
-            .flatMap(it -> batch.withOnly(first.splices(), it).stream())
+            .flatMap(splice -> batch.withOnly(first.splices(), splice).stream())
             .toList();
     // A splice is missing if it touches text that another edit of the batch wrote.
     if (rebasedSplices.size() < followUp.splices().size()) {

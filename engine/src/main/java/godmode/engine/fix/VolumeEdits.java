@@ -32,10 +32,11 @@ final class VolumeEdits {
     // These places state that the store has no persistent storage.
     List<SourceLocation> places =
         target.sites().stream()
-            .filter(it -> it.value().equals("false"))
+            .filter(site -> site.value().equals("false"))
             .map(Site::at)
             .distinct()
             .toList();
+    // Helm values and custom resources have a switch instead of a volume.
     if (places.stream().noneMatch(at -> isWorkload(snapshot, at))) {
       return List.of();
     }
@@ -43,10 +44,11 @@ final class VolumeEdits {
         target.sites(Attributes.DATA_DIRECTORY).stream()
             .map(Site::value)
             // Only a literal absolute path, such as /var/lib/mysql, can be mounted.
-            .filter(it -> it.matches("/[\\w./-]+"))
+            .filter(path -> path.matches("/[\\w./-]+"))
             .findFirst()
             .orElseThrow(() -> new EditRefused("the data directory is unknown"));
     requireOwnDirectory(directory);
+    // The version comes from the image tag, so its places identify the store's container.
     List<SourceLocation> imageLocations =
         target.sites(Attributes.VERSION).stream().map(Site::at).toList();
     List<Addition> additions = new ArrayList<>();
@@ -56,11 +58,12 @@ final class VolumeEdits {
         throw new EditRefused("a script in " + at.file() + " may need an empty data directory");
       }
       Optional<String> logDirectory =
-          Optional.ofNullable(ZOOKEEPER_LOGS.get(directory)).filter(it -> target.runs("zookeeper"));
+          Optional.ofNullable(ZOOKEEPER_LOGS.get(directory))
+              .filter(unused -> target.runs("zookeeper"));
       if (ComposeEdits.isService(yaml.pathAt(at))) {
         additions.addAll(ComposeEdits.namedVolume(snapshot, at, "data", directory));
         logDirectory.ifPresent(
-            it -> additions.addAll(ComposeEdits.namedVolume(snapshot, at, "log", it)));
+            logPath -> additions.addAll(ComposeEdits.namedVolume(snapshot, at, "log", logPath)));
       } else {
         additions.add(ClaimEdits.mount(snapshot, at, directory, logDirectory, imageLocations));
       }

@@ -31,14 +31,20 @@ final class VolumePermissions {
 
   private VolumePermissions() {}
 
-  /** Sets fsGroup if the server does not start as root. */
+  /**
+   * Sets fsGroup if the server does not start as root.
+   *
+   * @param container the YAML path of the server's container
+   */
   static YamlSource writable(YamlSource yaml, List<String> container) {
     Optional<String> user =
         runAsUser(yaml, container)
             .or(
                 () ->
                     USER_IDS_BY_IMAGE.entrySet().stream()
-                        .filter(it -> it.getKey().matcher(image(yaml, container)).find())
+                        .filter(
+                            userOfImage ->
+                                userOfImage.getKey().matcher(image(yaml, container)).find())
                         .map(Map.Entry::getValue)
                         // Map.of has no fixed order, so this keeps the result stable if two
                         // patterns match.
@@ -50,6 +56,7 @@ final class VolumePermissions {
   static String mountPoint(YamlSource yaml, List<String> container, String directory) {
     String folder =
         directory.startsWith(POSTGRES_DATA_DIRECTORY + "/") ? POSTGRES_DATA_DIRECTORY : directory;
+    // The data is at the top of the volume, so the server must be able to own that.
     if (folder.equals(directory)) {
       requireOwnable(yaml, container, folder);
     }
@@ -72,7 +79,7 @@ final class VolumePermissions {
     return yaml.scalar(path(container, "securityContext", "runAsUser"))
         .or(() -> yaml.scalar(path(POD, "securityContext", "runAsUser")))
         // User 0 is root.
-        .filter(it -> !it.equals("0"));
+        .filter(userId -> !userId.equals("0"));
   }
 
   private static String image(YamlSource yaml, List<String> container) {

@@ -69,7 +69,7 @@ final class WorkloadEdits {
         && places.size() == 1
         && isSingle(document(snapshot, places.get(0)))
         && target.sites(Attributes.FEWEST_MEMBERS).isEmpty() // an autoscaler sets the number
-        && snapshot.files().stream().noneMatch(it -> it.path().contains("kustomization."))) {
+        && snapshot.files().stream().noneMatch(file -> file.path().contains("kustomization."))) {
       throw new EditRefused("the other members are in another workload");
     }
     if (target.attribute().equals(Attributes.MAX_UNAVAILABLE)) {
@@ -82,7 +82,7 @@ final class WorkloadEdits {
         // Among several variants of a workload, those with one pod need no edit.
         .filter(at -> !usesPodSelector || places.size() == 1 || !isSingle(document(snapshot, at)))
         .map(at -> Addition.ofYaml(at, yaml -> editor.edit(yaml, yaml.pathAt(at), target.value())))
-        .map(it -> isRequiredSpread(target) ? withSpareNodes(it, snapshot) : it)
+        .map(addition -> isRequiredSpread(target) ? withSpareNodes(addition, snapshot) : addition)
         .toList();
   }
 
@@ -123,6 +123,10 @@ final class WorkloadEdits {
     return target.attribute().equals(Attributes.NODE_SPREAD) && target.value().equals("required");
   }
 
+  /**
+   * Refuses a required anti-affinity on a single node, and tells the user of a Deployment to keep a
+   * node free.
+   */
   private static Addition withSpareNodes(Addition antiAffinity, EditedSnapshot snapshot) {
     Manifests.requireSeveralNodes(snapshot, antiAffinity.at().file());
     return is(document(snapshot, antiAffinity.at()), "Deployment")
@@ -243,7 +247,9 @@ final class WorkloadEdits {
             "podAntiAffinity",
             strength + "DuringSchedulingIgnoredDuringExecution");
     if (yaml.items(terms).stream()
-        .anyMatch(it -> yaml.scalar(path(it, "topologyKey")).orElse("").equals(HOSTNAME))) {
+        .anyMatch(
+            existingTerm ->
+                yaml.scalar(path(existingTerm, "topologyKey")).orElse("").equals(HOSTNAME))) {
       return yaml; // a second term would only repeat it
     }
     List<String> item = yaml.nextItem(terms);
@@ -275,6 +281,7 @@ final class WorkloadEdits {
           "1");
     }
     requireSelector(yaml, "a disruption budget");
+    // The new budget takes its name, namespace and selector from the workload.
     YamlSource budget = yaml.addObject("policy/v1", "PodDisruptionBudget");
     for (String key : List.of("name", "namespace")) {
       budget = yaml.copy(path("metadata", key), budget, path("metadata", key));

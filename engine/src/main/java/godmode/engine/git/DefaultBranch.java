@@ -41,9 +41,9 @@ public final class DefaultBranch {
   }
 
   /** Returns the branch that a symbolic reference points to, without the prefix. */
-  private static Optional<String> target(Repository repository, String link, String prefix)
+  private static Optional<String> target(Repository repository, String referenceName, String prefix)
       throws IOException {
-    return Optional.ofNullable(repository.exactRef(link))
+    return Optional.ofNullable(repository.exactRef(referenceName))
         .filter(Ref::isSymbolic)
         .map(ref -> ref.getTarget().getName())
         .filter(name -> name.startsWith(prefix))

@@ -56,7 +56,8 @@ public record GitWorkTree(Path top) {
 
   /** Whether reading the history of a directory reads nothing outside of a root. */
   public static boolean hasHistoryInside(Path directory, Path root) throws IOException {
-    return gitDirectories(directory.toRealPath()).stream().allMatch(it -> it.startsWith(root));
+    return gitDirectories(directory.toRealPath()).stream()
+        .allMatch(gitDirectory -> gitDirectory.startsWith(root));
   }
 
   /** The Git directories that hold the history of a directory; none outside a repository. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class DependencyEditor {
   /** The types that a design record can declare. */
   public static final List<EdgeType> TYPES =
-      Stream.of(EdgeType.values()).filter(it -> it != EdgeType.UNKNOWN).toList();
+      Stream.of(EdgeType.values()).filter(type -> type != EdgeType.UNKNOWN).toList();
 
   private final Session session;
   private final Runnable onChange;
@@ -25,7 +25,10 @@ public final class DependencyEditor {
     this.onChange = onChange;
   }
 
-  /** Lists the target under this type of the source's needs, and under no other. */
+  /**
+   * Records that one component depends on another in this way. The design record has a list of
+   * targets for each type; the target is removed from all other lists.
+   */
   public void declare(String source, String target, EdgeType type) {
     Map<String, String> values = new LinkedHashMap<>();
     for (EdgeType listType : TYPES) {
@@ -33,6 +36,7 @@ public final class DependencyEditor {
       // A list changes if it has the target but should not, or the reverse.
       if (currentTargets.contains(target) != (listType == type)) {
         List<String> targets = new ArrayList<>(currentTargets);
+        // NO_NEEDS is the word "none", which stands for an empty list.
         targets.removeAll(List.of(target, DeclaredValues.NO_NEEDS));
         if (listType == type) {
           targets.add(target);

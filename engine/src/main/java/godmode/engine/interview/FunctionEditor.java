@@ -50,6 +50,7 @@ public final class FunctionEditor {
    * A function as it will be recorded.
    *
    * @param formerName the name under which the record holds its decisions so far
+   * @param covers the names of its entry points and components
    */
   private record Entry(String name, String formerName, List<String> covers) {}
 
@@ -61,9 +62,11 @@ public final class FunctionEditor {
   /** The entry points that no function covers. */
   public List<String> uncovered() {
     Set<SystemFunction> covered =
-        functions().stream().flatMap(it -> it.members().stream()).collect(Collectors.toSet());
+        functions().stream()
+            .flatMap(function -> function.members().stream())
+            .collect(Collectors.toSet());
     return entryPoints().stream()
-        .filter(it -> !covered.contains(it))
+        .filter(entryPoint -> !covered.contains(entryPoint))
         .map(SystemFunction::name)
         .toList();
   }
@@ -71,7 +74,7 @@ public final class FunctionEditor {
   private List<SystemFunction> entryPoints() {
     return DependencyGraph.of(session.review().shownDesign()).functions().stream()
         // The record's lists are separated by commas, so they cannot hold such a name.
-        .filter(it -> !it.name().contains(","))
+        .filter(entryPoint -> !entryPoint.name().contains(","))
         .toList();
   }
 
@@ -82,7 +85,7 @@ public final class FunctionEditor {
   public List<String> matching(String text) {
     List<String> exact =
         Stream.concat(entryPoints().stream().map(SystemFunction::name), components(text).stream())
-            .filter(it -> normalize(it).equals(normalize(text)))
+            .filter(name -> normalize(name).equals(normalize(text)))
             .limit(1)
             .toList();
     if (!exact.isEmpty() || text.isEmpty()) {
@@ -90,13 +93,20 @@ public final class FunctionEditor {
     }
     List<String> components = components(text);
     // If the text names a component, it must match the route itself, not the service's name in it.
-    List<String> entries =
+    List<String> entryPointNames =
         entryPoints().stream()
-            .filter(it -> contains(components.isEmpty() ? it.name() : Cover.entryOf(it), text))
+            .filter(
+                entryPoint ->
+                    contains(
+                        components.isEmpty() ? entryPoint.name() : Cover.entryOf(entryPoint), text))
             .map(SystemFunction::name)
             .toList();
-    boolean matchesOnlyComponents = components.containsAll(entries);
-    return !matchesOnlyComponents ? entries : components.size() == 1 ? components : List.of();
+    // An entry point may be named after its component. If no other kind matches, the text must
+    // identify one component.
+    boolean matchesOnlyComponents = components.containsAll(entryPointNames);
+    return !matchesOnlyComponents
+        ? entryPointNames
+        : components.size() == 1 ? components : List.of();
   }
 
   /** The components that a text can mean, whether or not an entry point leads to them. */
@@ -119,9 +129,10 @@ public final class FunctionEditor {
 
   /** What is wrong with a new name; empty if it may be recorded. */
   public Optional<String> problem(String name) {
+    // The name is taken if the design record declares it, or if the map shows or proposes it.
     return session.review().shownDesign().functions().stream()
-                .anyMatch(it -> it.name().equals(name))
-            || functions().stream().anyMatch(it -> it.name().equals(name))
+                .anyMatch(declared -> declared.name().equals(name))
+            || functions().stream().anyMatch(shown -> shown.name().equals(name))
         ? Optional.of("There is a function '" + name + "' already.")
         // Only the name in the key is checked; "any" is a placeholder value.
         : DesignRecordSchema.check(coversPath(name), "any");
@@ -134,9 +145,13 @@ public final class FunctionEditor {
     }
   }
 
-  /** Records the functions that were proposed before a correction, if it has replaced any. */
+  /**
+   * Keeps the proposed functions stable: if a correction of the map has changed the proposals, the
+   * earlier ones are recorded.
+   */
   public void retain(List<UserFunction> before) {
     Set<String> namesBefore = before.stream().map(UserFunction::name).collect(Collectors.toSet());
+    // There are proposed functions only while the design record does not name its own.
     if (!before.isEmpty()
         && !MapQuestions.proposedFunctions(session.review()).isEmpty()
         && !functions().stream()
@@ -151,25 +166,33 @@ public final class FunctionEditor {
   public void rename(UserFunction function, String name) {
     record(
         entries().stream()
-            .map(it -> isEntryOf(it, function) ? new Entry(name, it.name(), it.covers()) : it)
+            .map(
+                entry ->
+                    isEntryOf(entry, function)
+                        ? new Entry(name, entry.name(), entry.covers())
+                        : entry)
             .toList());
   }
 
   public void drop(UserFunction function) {
-    record(entries().stream().filter(it -> !isEntryOf(it, function)).toList());
+    record(entries().stream().filter(entry -> !isEntryOf(entry, function)).toList());
   }
 
   /** The function that stays keeps its name and its decisions. */
   public void merge(UserFunction function, UserFunction into) {
     List<String> mergedCovers =
         Stream.of(into, function)
-            .flatMap(it -> MapQuestions.listable(it).stream())
+            .flatMap(merged -> MapQuestions.listable(merged).stream())
             .distinct()
             .toList();
     record(
         entries().stream()
-            .filter(it -> !isEntryOf(it, function))
-            .map(it -> isEntryOf(it, into) ? new Entry(it.name(), it.name(), mergedCovers) : it)
+            .filter(entry -> !isEntryOf(entry, function))
+            .map(
+                entry ->
+                    isEntryOf(entry, into)
+                        ? new Entry(entry.name(), entry.name(), mergedCovers)
+                        : entry)
             .toList());
   }
 
@@ -180,6 +203,8 @@ public final class FunctionEditor {
   public void add(String name, List<String> covers) {
     List<Entry> updatedEntries = new ArrayList<>();
     for (Entry entry : entries()) {
+      // A cover stays unless the new function takes it. One that is exactly a component's name
+      // always stays.
       List<String> remainingCovers =
           entry.covers().stream()
               .filter(cover -> !covers.contains(cover) || components(cover).contains(cover))
@@ -203,7 +228,9 @@ public final class FunctionEditor {
 
   private static List<Entry> entries(List<UserFunction> functions) {
     return functions.stream()
-        .map(it -> new Entry(it.name(), it.name(), MapQuestions.listable(it)))
+        .map(
+            function ->
+                new Entry(function.name(), function.name(), MapQuestions.listable(function)))
         .toList();
   }
 
@@ -226,6 +253,8 @@ public final class FunctionEditor {
     Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>();
     Map<String, String> declared = DesignRecordWriter.values(answers.declared());
     for (Entry entry : entries) {
+      // A function that covers nothing is not recorded. The others take their decisions along to
+      // their new name.
       if (!entry.covers().isEmpty()) {
         String formerPrefix = pathPrefix(entry.formerName());
         declared.forEach(
@@ -234,13 +263,15 @@ public final class FunctionEditor {
                 String newPath = pathPrefix(entry.name()) + path.substring(formerPrefix.length());
                 values.put(newPath, text);
                 Optional.ofNullable(answers.notes().get(path))
-                    .ifPresent(it -> notes.put(newPath, it));
+                    .ifPresent(note -> notes.put(newPath, note));
               }
             });
         values.put(coversPath(entry.name()), String.join(", ", entry.covers()));
       }
     }
-    answers.withdraw(path -> formerNames.stream().anyMatch(it -> path.startsWith(pathPrefix(it))));
+    answers.withdraw(
+        path ->
+            formerNames.stream().anyMatch(formerName -> path.startsWith(pathPrefix(formerName))));
     // A function that the record's file still lists must be removed explicitly.
     formerNames.stream()
         .map(FunctionEditor::coversPath)

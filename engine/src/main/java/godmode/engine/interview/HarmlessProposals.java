@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
  */
 final class HarmlessProposals {
   private final Session session;
+
+  /** The rule, subject and severity of each finding that the session started with. */
   private final Set<String> initialFindings;
 
   HarmlessProposals(Session session) {
@@ -26,7 +28,7 @@ final class HarmlessProposals {
 
   private Set<String> findingKeys() {
     return session.review().findings().stream()
-        .map(it -> it.rule() + " " + it.subject() + " " + it.severity())
+        .map(finding -> finding.rule() + " " + finding.subject() + " " + finding.severity())
         .collect(Collectors.toSet());
   }
 
@@ -42,8 +44,10 @@ final class HarmlessProposals {
       boolean isEarlierAnswer = session.answers().declared().has(field.path());
       field
           .proposal()
+          // An earlier answer is not a proposal of this program. A field is asked only if the
+          // values proposed before it meet its condition.
           .filter(unused -> !isEarlierAnswer && question.applies(field, proposed))
-          .ifPresent(it -> proposed.put(field.path(), it.value()));
+          .ifPresent(proposal -> proposed.put(field.path(), proposal.value()));
     }
     if (proposed.isEmpty() || isHarmless(question, proposed)) {
       return question;
@@ -61,6 +65,7 @@ final class HarmlessProposals {
     return question.withoutProposals(proposed.keySet());
   }
 
+  /** Tries answers, by record path, in a review, and then undoes them. */
   private boolean isHarmless(Question question, Map<String, String> values) {
     SessionAnswers.State state = session.answers().state();
     Map<String, String> recordValues = new LinkedHashMap<>();
@@ -69,9 +74,9 @@ final class HarmlessProposals {
             RepliesToRecordValues.expand(
                 question,
                 path,
-                new Reply.FieldValue(text, Reply.Provenance.CONFIRMED, ""),
+                new Reply.FieldValue(text, Reply.Provenance.CONFIRMED, /* because= */ ""),
                 recordValues,
-                new LinkedHashMap<>()));
+                /* notes= */ new LinkedHashMap<>()));
     session.answers().answer(recordValues, Map.of());
     boolean isHarmless = isUnharmed();
     session.answers().restore(state);
