@@ -41,8 +41,12 @@ import java.util.stream.Collectors;
 /**
  * Asks the open questions, one screen at a time, and reviews the design after each answer. If
  * answers contradict each other, it repeats the CAP question, which decides how data behaves in a
- * network partition. If a rule rejects an answer, it asks once more and gives the reason. The
- * <em>map</em> is the overview of components and functions that the person confirms first.
+ * network partition. If a rule rejects an answer, it asks once more and gives the reason.
+ *
+ * <p>The <em>map</em> is the overview of components and functions that the person confirms first. A
+ * <em>function</em> is something that users do, such as placing an order, and its <em>needs</em>
+ * are the components that it depends on. A <em>path</em> is the key of an answer in the design
+ * record, the file that stores the decisions.
  */
 public final class Interview {
   private static final int REJECTIONS_MAX = 5;
@@ -56,7 +60,10 @@ public final class Interview {
           "survives\\..*|(functions|needs)\\..*|operations\\..*\\.duplicates|data\\..*\\.(rpo|rto|survives|reads|partition|no-backup)");
 
   private final Session session;
-  private final List<ReviewSection> parts;
+
+  /** The sections of the review to ask about; empty for the whole design. */
+  private final List<ReviewSection> sections;
+
   private final int roundsMax;
 
   /** Runs after each answer, to save it. */
@@ -71,42 +78,47 @@ public final class Interview {
   private final Map<String, String> earlierNeeds = new LinkedHashMap<>();
 
   private boolean isPastMap;
+
+  /** How many answers in a row contradicted others or were rejected by a rule. */
   private int rejectionsInARow;
+
+  /** How many questions were asked, including repeated ones. */
   private int rounds;
 
   /** The note to show with the next question; empty if there is none. */
   private String remark = "";
 
   /**
-   * @param parts what to ask about; empty for the whole design
+   * @param sections what to ask about; empty for the whole design
    * @param roundsMax how many questions may be put, those put again included
    */
-  public Interview(Session session, List<ReviewSection> parts, int roundsMax) {
-    this(session, parts, roundsMax, () -> {});
+  public Interview(Session session, List<ReviewSection> sections, int roundsMax) {
+    this(session, sections, roundsMax, () -> {});
   }
 
   /**
    * @param onAnswer runs after each answer, so that nothing is lost by what comes next
    */
-  public Interview(Session session, List<ReviewSection> parts, int roundsMax, Runnable onAnswer) {
-    this(session, parts, roundsMax, onAnswer, false);
+  public Interview(
+      Session session, List<ReviewSection> sections, int roundsMax, Runnable onAnswer) {
+    this(session, sections, roundsMax, onAnswer, /* asksEachSeparately= */ false);
   }
 
   private Interview(
       Session session,
-      List<ReviewSection> parts,
+      List<ReviewSection> sections,
       int roundsMax,
       Runnable onAnswer,
       boolean asksEachSeparately) {
     this.session = session;
-    this.parts = List.copyOf(parts);
+    this.sections = List.copyOf(sections);
     this.roundsMax = roundsMax;
     this.onAnswer = onAnswer;
-    this.agenda = new InterviewAgenda(session, parts, asksEachSeparately);
+    this.agenda = new InterviewAgenda(session, sections, asksEachSeparately);
     this.rejectedAnswers = new RejectedAnswers(session);
   }
 
-  /** The open decisions that the asked parts need; those of the CAP gate always. */
+  /** Returns the open decisions that the requested sections need, and always those about CAP. */
   public List<OpenDecision> open() {
     return agenda.open();
   }
@@ -121,6 +133,7 @@ public final class Interview {
       return open;
     }
     Set<String> optionalPaths =
+        // No answer is to be asked again, hence the predicate that is always false.
         Questionnaire.open(session.review(), path -> false).stream()
             .flatMap(question -> question.fields().stream())
             .filter(QuestionField::mayStayEmpty)
@@ -136,7 +149,7 @@ public final class Interview {
 
   /**
    * Returns the unanswered fields that only recommendations need. They remain if nobody can be
-   * asked, and leave no item of the checklist open.
+   * asked, and leave no item of the checklist open. There are none until CAP is decided.
    */
   public List<QuestionField> unanswered() {
     return isGateClosed() ? List.of() : agenda.unanswered();
@@ -183,15 +196,16 @@ public final class Interview {
   /**
    * Lets a person choose the deployment, if there are several, and confirm its map.
    *
-   * @param again whether a deployment that is chosen already is asked for, too
+   * @param asksEvenIfChosen whether a deployment that is chosen already is asked for, too
    */
-  public void confirmMap(AnswerSource answers, boolean again) {
+  public void confirmMap(AnswerSource answers, boolean asksEvenIfChosen) {
     boolean hasChoice = ChosenDeployment.candidates(session.review().designs()).size() > 1;
-    if (again || MapQuestions.isDeploymentOpen(session.review())) {
+    if (asksEvenIfChosen || MapQuestions.isDeploymentOpen(session.review())) {
       chooseDeployment(answers, hasChoice);
     }
+    // The result is false if the person goes back to the choice of a deployment.
     while (!answers.confirmMap(hasChoice)) {
-      chooseDeployment(answers, true);
+      chooseDeployment(answers, /* isAsked= */ true);
     }
   }
 
@@ -216,9 +230,11 @@ public final class Interview {
     if (isAsked) {
       // This is the first screen, so there is nothing to go back to.
       do {
+        // The choice of a deployment is not counted as a question, and has no remark.
         reply = answers.ask(question.get(), new Progress(0, 0, "", isKnown));
       } while (reply.equals(Reply.BACK));
     }
+    // Any other reply, such as skipping the question, leaves the deployment undecided.
     if (reply instanceof Reply.Answered answered && answered.said().containsKey(field.path())) {
       Map<String, String> recordValues = new LinkedHashMap<>();
       Map<String, Note> notes = new LinkedHashMap<>();
@@ -260,7 +276,10 @@ public final class Interview {
     }
   }
 
-  /** The map, the functions and the question about a connection write to the same lists. */
+  /**
+   * Saves what the map or a function's question has already recorded at the paths of a question
+   * about a connection, so that choosing another option there can restore it.
+   */
   private void noteEarlierNeeds(Question question) {
     session.answers().answered().entrySet().stream()
         .filter(it -> question.field(it.getKey()).isPresent())
@@ -272,7 +291,8 @@ public final class Interview {
     rounds++;
     int askedBefore = agenda.asked();
     int number = agenda.put(question);
-    // The number exceeds the earlier count only when a question is asked for the first time.
+    // UNKNOWN_EDGE asks what happens when a detected connection is down. The number exceeds the
+    // earlier count only when a question is asked for the first time.
     if (question.topic() == QuestionTopic.UNKNOWN_EDGE && number > askedBefore) {
       noteEarlierNeeds(question);
     }
@@ -285,19 +305,23 @@ public final class Interview {
     if (reply instanceof Reply.Answered answered) {
       recordAnswers(question, answered.said(), answers);
     } else if (reply.equals(Reply.NOT_KNOWN)) {
+      // "Don't know" records the safe value of each field as an assumption.
       recordAnswers(question, RepliesToRecordValues.safe(question), answers);
     } else if (reply.equals(Reply.CORRECTED)) {
       // A correction of the function's needs is no answer, so it costs no round.
       rounds--;
       agenda.repeat(question);
     } else if (reply.equals(Reply.BACK)) {
+      // The screen before the first question is the map.
       if (agenda.isAtStart(question)) {
-        confirmMap(answers, false);
+        confirmMap(answers, /* asksEvenIfChosen= */ false);
         agenda.restart();
       } else {
         agenda.back(question);
       }
     } else if (reply.equals(Reply.LEFT) && !question.gate()) {
+      // LEFT skips a question. Everything depends on CAP (the gate), so skipping that one ends the
+      // interview, as a request to finish does.
       agenda.leave(question);
     } else {
       return false;
@@ -370,6 +394,7 @@ public final class Interview {
     valuesByPath.forEach(
         (path, value) -> RepliesToRecordValues.expand(question, path, value, recordValues, notes));
     withdraw(question, recordValues.keySet());
+    // Accepting a recommendation records nothing, so the question has to be closed explicitly.
     if (recordValues.isEmpty()) {
       agenda.leave(question);
     } else {
@@ -379,8 +404,10 @@ public final class Interview {
       rejectedAnswers.answered(recordValues.keySet(), findingsBefore);
       onAnswer.run();
     }
-    // A question that describes today's behavior is followed by the gaps between it and the answer.
-    // Other questions are followed by the recommendations that the answer has added.
+    // A question that describes today's behavior is followed by the requirements from its answer
+    // that the files do not meet ("gaps"). Others are followed by the recommendations that the
+    // answer has added, except the closing questions (LAST), which are themselves drafted from the
+    // answers, and the question in which the person picks each operation's consistency level.
     if (!question.consequences().today().isEmpty()) {
       answers.gaps(
           Requirements.of(session.review()).stream()
@@ -430,6 +457,8 @@ public final class Interview {
   private void reopenContradictions() {
     Optional<ConflictingAnswers> contradiction =
         situation().consistency().contradictions().stream()
+            // A contradiction whose answers are already waiting to be asked again is not counted
+            // twice.
             .filter(it -> it.paths().stream().noneMatch(agenda::isReopen))
             .findFirst();
     if (contradiction.isPresent()) {
@@ -445,6 +474,7 @@ public final class Interview {
               + dataClass
               + " again.";
     } else if (agenda.isSettled() && !rejectedAnswers.isStanding()) {
+      // No answer waits to be asked again, and the last rejected one no longer causes its finding.
       rejectionsInARow = 0;
     }
   }
@@ -468,6 +498,8 @@ public final class Interview {
   private boolean reopenRejectedAnswer(AnswerSource answers) {
     for (Finding finding : session.review().findings()) {
       List<String> paths = rejectedAnswers.refusedBy(finding);
+      // The paths are the answers that cause the finding. isReopened schedules them to be asked
+      // again, and is false if no question covers them.
       if (!paths.isEmpty()
           && paths.stream().noneMatch(REQUIREMENT_PATH.asMatchPredicate())
           && agenda.isReopened(paths)) {
@@ -500,7 +532,7 @@ public final class Interview {
   public String template() {
     SessionAnswers.State state = session.answers().state();
     Map<String, Question> questionsById = new LinkedHashMap<>();
-    new Interview(session, parts, roundsMax, () -> {}, true)
+    new Interview(session, sections, roundsMax, () -> {}, /* asksEachSeparately= */ true)
         .run(
             (question, progress) -> {
               boolean isFirstTime = questionsById.putIfAbsent(question.id(), question) == null;

@@ -27,11 +27,14 @@ import java.util.stream.IntStream;
 
 /**
  * Tracks the asked and the remaining questions of an interview. Important questions get a screen
- * each, and the rest share one screen of proposals. A <em>gate</em> question, such as CAP, must be
- * answered before anything is designed.
+ * each, and the rest share one screen of proposals. The number of screens is limited, and each
+ * takes one <em>slot</em>. A <em>gate</em> question, such as CAP, must be answered before anything
+ * is designed. A <em>path</em> is the key of an answer in the design record, and a
+ * <em>function</em> is something that users do, such as placing an order.
  */
 final class InterviewAgenda {
-  /** What is drafted from the answers, and so comes after them. */
+
+  /** The topics that are drafted from the other answers, and therefore come last. */
   static final List<QuestionTopic> LAST =
       List.of(QuestionTopic.PLAN, QuestionTopic.EXPERIMENTS, QuestionTopic.PROPOSALS);
 
@@ -52,38 +55,57 @@ final class InterviewAgenda {
           QuestionTopic.CONFLICTS);
 
   private final Session session;
-  private final List<ReviewSection> parts;
+
+  /** The sections of the review to ask about; empty for the whole design. */
+  private final List<ReviewSection> sections;
+
+  /**
+   * Whether every question gets its own screen, without a limit. This mode lists all questions for
+   * an answers template.
+   */
   private final boolean asksEachSeparately;
 
   /** The questions that a person can go back to, the latest first. */
   private final Deque<Question> answeredQuestions = new ArrayDeque<>();
 
   private final Set<String> skippedIds = new LinkedHashSet<>();
+
+  /** The answers that must be given again. */
   private final Set<String> reopenedPaths = new LinkedHashSet<>();
+
   private final Set<String> askedIds = new LinkedHashSet<>();
+
+  /** The functions that {@link #takeUnaskedFunctions} has already returned. */
   private final Set<String> unaskedFunctions = new LinkedHashSet<>();
+
+  /** The answers that contradict each other, and so must not be proposed again. */
   private final Set<String> contradictingPaths = new LinkedHashSet<>();
+
+  /** The question to show next, after the person went back or corrected what it shows. */
   private Optional<Question> questionToRepeat = Optional.empty();
 
   /**
-   * @param parts what to ask about; empty for the whole design
+   * @param sections what to ask about; empty for the whole design
    * @param asksEachSeparately whether every question is asked by itself
    */
-  InterviewAgenda(Session session, List<ReviewSection> parts, boolean asksEachSeparately) {
+  InterviewAgenda(Session session, List<ReviewSection> sections, boolean asksEachSeparately) {
     this.session = session;
-    this.parts = List.copyOf(parts);
+    this.sections = List.copyOf(sections);
     this.asksEachSeparately = asksEachSeparately;
   }
 
-  /** The open decisions that the asked parts need; those of the CAP gate always. */
+  /** Returns the open decisions that the requested sections need, and always those of a gate. */
   List<OpenDecision> open() {
     return session.review().open().stream().filter(this::isNeeded).toList();
   }
 
   private boolean isNeeded(OpenDecision decision) {
     return decision.isGate()
-        || parts.isEmpty()
-        || parts.stream()
+        || sections.isEmpty()
+        // Both list items of the review's checklist: those that a section covers, and those that
+        // wait
+        // for the decision.
+        || sections.stream()
             .anyMatch(section -> section.items().stream().anyMatch(decision.items()::contains));
   }
 
@@ -102,6 +124,7 @@ final class InterviewAgenda {
         boolean isOnlyForRecommendations =
             field.isNeeded()
                 && !LAST.contains(question.topic())
+                // A field may be conditional on the answers to earlier fields of its question.
                 && question.applies(field, declaredValues)
                 && field.paths().stream().noneMatch(decisionPaths::contains);
         if (isOnlyForRecommendations) {
@@ -136,14 +159,15 @@ final class InterviewAgenda {
       // A person answers these on the map, so only a template lists them.
       return asksEachSeparately;
     }
-    if (parts.isEmpty() || question.gate()) {
+    if (sections.isEmpty() || question.gate()) {
       return true;
     }
     Set<String> neededPaths = open().stream().map(OpenDecision::path).collect(Collectors.toSet());
     boolean isNeededByRule =
         question.fields().stream().flatMap(f -> f.paths().stream()).anyMatch(neededPaths::contains);
+    // PLAN belongs to most sections, so it is asked only if a rule waits for it.
     return isNeededByRule
-        || (question.topic() != QuestionTopic.PLAN && question.topic().isFor(parts));
+        || (question.topic() != QuestionTopic.PLAN && question.topic().isFor(sections));
   }
 
   /** The question to put now, with what was answered to it before. */
@@ -154,7 +178,8 @@ final class InterviewAgenda {
     List<Question> open = questions();
     int remainingSlots = Questionnaire.QUESTIONS_MAX - askedIds.size();
     List<Question> required = open.stream().filter(Question::gate).toList();
-    // Questions about functions must not take the room of those that have to be answered.
+    // Once the interview is under way and the gate questions would fill all slots except that of
+    // the proposals, only they are asked, so that other questions cannot crowd them out.
     List<Question> separateQuestions =
         !asksEachSeparately
                 && !required.isEmpty()
@@ -168,8 +193,10 @@ final class InterviewAgenda {
             question ->
                 asksEachSeparately || remainingSlots > 1 || askedIds.contains(question.id()))
         .findFirst()
+        // HarmlessProposals removes the proposed values that would cause a finding if accepted.
         .map(
             question -> asksEachSeparately ? question : new HarmlessProposals(session).of(question))
+        // If no separate question is left, the remaining ones share the screen of proposals.
         .or(
             () ->
                 asksEachSeparately
@@ -183,6 +210,7 @@ final class InterviewAgenda {
                     .filter(unused -> remainingSlots > 0)
                     .findFirst()
                     .map(new HarmlessProposals(session)::of))
+        // Once all slots are used, only earlier questions may be repeated.
         .filter(
             question ->
                 asksEachSeparately || remainingSlots > 0 || askedIds.contains(question.id()))
@@ -195,11 +223,14 @@ final class InterviewAgenda {
    */
   private boolean isAlone(Question question) {
     return TOPICS_ASKED_ALONE.contains(question.topic())
+        // Experiments matter if the partition section was requested, or if their drafts come with
+        // warnings, which today() holds for this topic.
         || (question.topic() == QuestionTopic.EXPERIMENTS
-            && (parts.contains(ReviewSection.PARTITION)
+            && (sections.contains(ReviewSection.PARTITION)
                 || !question.consequences().today().isEmpty()))
         || question.fields().stream()
             .anyMatch(field -> field.paths().stream().anyMatch(reopenedPaths::contains))
+        // safe() is the value that is assumed if the person does not know the answer.
         || question.fields().stream()
             .allMatch(field -> field.proposal().isEmpty() && field.safe().isEmpty());
   }
@@ -222,6 +253,7 @@ final class InterviewAgenda {
               : field.proposing(Optional.of(new Proposal(earlierAnswer, "your earlier answer"))));
     }
     AnswerConsequences consequences = question.consequences();
+    // An option sets several fields at once. It was chosen before if all its values are recorded.
     int chosenOptionIndex =
         IntStream.range(0, consequences.options().size())
             .filter(
@@ -233,9 +265,12 @@ final class InterviewAgenda {
                             .entrySet()
                             .containsAll(consequences.options().get(i).values().entrySet()))
             .boxed()
-            // A stricter option has all the values of "keep", and more.
+            // A stricter option includes all values of the option that keeps today's behavior, so
+            // the
+            // largest match is the chosen one.
             .max(Comparator.comparingInt(i -> consequences.options().get(i).values().size()))
             .orElse(consequences.proposed());
+    // After a contradiction, the options are dropped, so that the fields are asked one by one.
     boolean isContradicted =
         fields.stream().anyMatch(field -> contradictingPaths.contains(field.path()));
     return question
@@ -339,6 +374,7 @@ final class InterviewAgenda {
       boolean isClosed =
           !openIds.contains(question.id())
               || question.fields().stream().allMatch(QuestionField::mayStayEmpty);
+      // Only a finished question with its own screen has used up a slot.
       if (isAnswered && isAlone(question) && isClosed) {
         put(question);
         answeredNow(question);

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Records a person's typed corrections of the components that a function, such as "place an order",
- * needs.
+ * needs. The <em>outcome</em> of a need is what happens to the function while that component is
+ * down, such as that it stops. Each outcome has a list of components in the design record.
  */
 public final class NeedsEditor {
 
@@ -68,6 +69,7 @@ public final class NeedsEditor {
   /** Adds what the reply records about one function, or else says why it cannot. */
   private Optional<String> addValues(
       String function, NeedsReply reply, Map<String, String> values) {
+    // The keys are component ids. An empty outcome takes an earlier answer back.
     Map<String, Optional<Outcome>> outcomes = new LinkedHashMap<>();
     for (Map.Entry<String, Optional<Outcome>> typedOutcome : reply.outcomes().entrySet()) {
       String typed = typedOutcome.getKey();
@@ -84,14 +86,17 @@ public final class NeedsEditor {
                 + " before its name.");
       }
       String id = matches.isEmpty() ? typed.substring(NEW_SERVICE_PREFIX.length()) : matches.get(0);
+      // No match means "+name" here, so the service is added to the topology.
       if (matches.isEmpty()) {
         values.put(DesignRecordKey.of("map.*.service", id), "true");
       }
       outcomes.put(id, typedOutcome.getValue());
     }
+    // A reply such as "not the rest" applies to every uncertain need that it does not name.
     if (reply.ofRest().isPresent()) {
       uncertainNeeds(function).forEach(it -> outcomes.putIfAbsent(it, reply.ofRest()));
     }
+    // The person has said that the function needs nothing else.
     if (reply.isComplete()) {
       values.put(DesignRecordKey.of(DeclaredNeeds.COMPLETE, function), "true");
     }
@@ -114,6 +119,8 @@ public final class NeedsEditor {
   /** Of several matches, the only one that the function is thought to need is meant. */
   private List<String> components(String typed, String function) {
     TypedComponentNames names = new TypedComponentNames(session.review().shownDesign());
+    // A name to add is not an abbreviation, so only an existing component of that very name
+    // matches.
     if (typed.startsWith(NEW_SERVICE_PREFIX)) {
       String name = typed.substring(NEW_SERVICE_PREFIX.length());
       return names.matching(name).stream().filter(name::equalsIgnoreCase).toList();
@@ -124,6 +131,10 @@ public final class NeedsEditor {
     return needed.size() == 1 ? needed : matches;
   }
 
+  /**
+   * Returns the components of which only an address is known, so that the function may or may not
+   * need them. Telemetry is left out, because people are not asked about it.
+   */
   private List<String> uncertainNeeds(String function) {
     return behavior(function)
         .flatMap(it -> NeedSentences.shown(it, session.review().shownDesign()).stream())
@@ -151,6 +162,7 @@ public final class NeedsEditor {
     String path = DesignRecordKey.of(outcome.field(), function);
     List<String> before =
         session.answers().declared().list(path).stream()
+            // NO_NEEDS is the word "none", which stands for an emptied list.
             .filter(it -> !it.equals(DeclaredValues.NO_NEEDS))
             .toList();
     List<String> after =

@@ -9,11 +9,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A typed correction of what a function needs, such as {@code needs postgres gateway, not redis,
- * that is all}.
+ * A typed correction of the components that a function (something that users do) needs, such as
+ * {@code needs postgres gateway, not redis, that is all}. An outcome is what happens to the
+ * function while a component is down.
  *
- * @param outcomes by the typed names; an empty one takes an earlier answer back
- * @param ofRest for all needs that are still uncertain after these
+ * @param outcomes the outcome for each typed component name; an empty one takes an earlier answer
+ *     back
+ * @param ofRest the outcome for all uncertain needs that the reply does not name; empty to leave
+ *     them uncertain
  * @param isComplete whether the function needs nothing that is not listed
  */
 record NeedsReply(
@@ -81,6 +84,7 @@ record NeedsReply(
         }
       }
     }
+    // A reply is invalid if its last keyword lacks a name, or if it says nothing at all.
     return awaitsName || (keyword.isEmpty() && !isComplete)
         ? Optional.empty()
         : Optional.of(new NeedsReply(outcomes, ofRest, isComplete));

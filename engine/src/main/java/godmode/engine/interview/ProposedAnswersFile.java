@@ -27,16 +27,25 @@ final class ProposedAnswersFile {
   private static final int ROUNDS_MAX = 6;
 
   private final Session session;
+
+  /** Tries proposals in a review, to find those that would cause a finding if accepted. */
   private final HarmlessProposals harmless;
 
   /** Whether each question is tried in a review of its own, which takes longer. */
   private final boolean isCareful;
 
+  /** The questions that were tried, each as its id followed by the paths of its fields. */
   private final Set<String> triedQuestionKeys = new HashSet<>();
+
   private final SessionAnswers.State initialState;
   private final Supplier<List<Question>> openQuestions;
+
+  /** The fields of the screen, by the path of their answer in the design record. */
   private final Map<String, QuestionField> fieldsByPath = new LinkedHashMap<>();
+
   private final Map<String, String> proposedValuesByPath = new LinkedHashMap<>();
+
+  /** The questions that the fields come from. */
   private final Map<String, Question> sourceQuestionsById = new LinkedHashMap<>();
 
   private ProposedAnswersFile(
@@ -56,10 +65,11 @@ final class ProposedAnswersFile {
    */
   static Optional<Question> of(
       Session session, Supplier<List<Question>> openQuestions, boolean isFirstQuestion) {
-    ProposedAnswersFile proposed = new ProposedAnswersFile(session, openQuestions, false);
+    ProposedAnswersFile proposed =
+        new ProposedAnswersFile(session, openQuestions, /* isCareful= */ false);
     // The slow, careful pass is needed only if the proposals together cause a finding.
     if (!proposed.collect()) {
-      proposed = new ProposedAnswersFile(session, openQuestions, true);
+      proposed = new ProposedAnswersFile(session, openQuestions, /* isCareful= */ true);
       proposed.collect();
     }
     return proposed.fieldsByPath.isEmpty()
@@ -92,11 +102,11 @@ final class ProposedAnswersFile {
         isFirstQuestion
             ? "Do you accept these proposals?"
             : "Do you accept these proposals for everything else?",
-        List.of(),
-        List.of(),
-        List.of(),
+        /* rules= */ List.of(),
+        /* rows= */ List.of(),
+        /* detected= */ List.of(),
         List.copyOf(fieldsByPath.values()),
-        List.of());
+        /* advice= */ List.of());
   }
 
   /** Proposes answers to the open questions and applies them; returns whether it added any. */
@@ -123,6 +133,7 @@ final class ProposedAnswersFile {
       for (QuestionField field :
           (isCareful ? harmless.of(withProposals) : withProposals).fields()) {
         Optional<Proposal> proposal = field.proposal();
+        // A field may be conditional on earlier fields of its question, which applies() checks.
         if (proposal.isPresent()
             && !fieldsByPath.containsKey(field.path())
             && !isAnswered(field)
@@ -144,6 +155,7 @@ final class ProposedAnswersFile {
       }
       roundValues.putAll(recordValues);
     }
+    // The fast pass applies all answers of the round at once, which takes only one review.
     if (!isCareful && !roundValues.isEmpty()) {
       session.answers().answer(roundValues, Map.of());
     }
@@ -152,10 +164,15 @@ final class ProposedAnswersFile {
 
   /** What this session has answered is not proposed again, even if a rule still asks for it. */
   private boolean isAnswered(QuestionField field) {
+    // The answer must also have arrived in the declared values, which the review reads.
     return initialState.answered().containsKey(field.path())
         && initialState.declared().text(field.path()).isPresent();
   }
 
+  /**
+   * Returns the field's proposal, or else its safe value, which is assumed if nobody knows the
+   * answer. An optional field gets no such fallback, because it may stay empty.
+   */
   private static Optional<Proposal> proposal(QuestionField field) {
     return field
         .proposal()

@@ -21,10 +21,12 @@ import java.util.stream.Collectors;
 final class RejectedAnswers {
   private final Session session;
 
-  /** The findings that an answer introduced, with the answer's paths. */
+  /** The record paths of the answer that introduced a finding, by the key of that finding. */
   private final Map<String, List<String>> answerPathsByFinding = new LinkedHashMap<>();
 
   private final Set<String> shownFindingKeys = new HashSet<>();
+
+  /** The key of the finding that most recently caused a question to be asked again. */
   private Optional<String> lastFindingKey = Optional.empty();
 
   RejectedAnswers(Session session) {
@@ -82,11 +84,15 @@ final class RejectedAnswers {
     return finding.rule() + " " + finding.subject();
   }
 
+  /**
+   * Returns the record path of the answer that a fact comes from, if it was given in this session.
+   */
   private Optional<String> answeredAt(FactOrigin origin) {
     return origin.match(
         declared -> Optional.empty(),
         detected -> Optional.empty(),
         answered ->
+            // question() may also be a command-line option, which cannot be asked again.
             Optional.of(answered.question()).filter(session.answers().answered()::containsKey),
         vendorDefault -> Optional.empty());
   }

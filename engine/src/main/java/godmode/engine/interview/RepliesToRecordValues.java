@@ -13,8 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Converts replies to values of the design record. */
+/**
+ * Converts interview replies to values of the design record, the file that stores the decisions. A
+ * path is the key of a value in that file.
+ */
 public final class RepliesToRecordValues {
+
+  /** The note for a value that follows from another answer. It has no evidence and no reason. */
   static final Note IMPLIED = new Note(Provenance.IMPLIED.word(), "", "", "");
 
   /** How many source locations a note in the record cites. */
@@ -31,6 +36,7 @@ public final class RepliesToRecordValues {
     Map<String, String> textsByPath = new LinkedHashMap<>();
     for (QuestionField field : question.fields()) {
       if (!field.safe().isEmpty() && question.applies(field, textsByPath)) {
+        // The empty text is the reason for deviating from a recommendation, of which there is none.
         valuesByPath.put(field.path(), new FieldValue(field.safe(), Provenance.ASSUMED, ""));
         textsByPath.put(field.path(), field.safe());
       }
@@ -57,6 +63,7 @@ public final class RepliesToRecordValues {
     if (acceptsRecommendation) {
       return;
     }
+    // The note names what the person turned down: the recommendation, or else the proposed value.
     String rejectedChoice =
         advice
             .map(Recommendation::choice)
@@ -65,11 +72,13 @@ public final class RepliesToRecordValues {
                     field
                         .proposal()
                         .map(Question.Proposal::value)
-                        .filter(v -> overridesProposal(v, value)))
+                        .filter(proposedValue -> overridesProposal(proposedValue, value)))
             .orElse("");
     for (String recordPath : field.paths()) {
       recordValues.put(recordPath, value.text());
-      // A reason is not a decision and gets no note, except the reason for consensus.
+      // A reason is not a decision and gets no note. "consensus.because" is the exception, because
+      // it
+      // is asked as a decision of its own.
       if (!recordPath.endsWith(".because") || recordPath.startsWith("consensus.")) {
         notes.put(
             recordPath,
@@ -88,6 +97,7 @@ public final class RepliesToRecordValues {
     }
   }
 
+  /** Whether the person chose another value. An assumed or implied value rejects nothing. */
   private static boolean overridesProposal(String proposed, FieldValue value) {
     return !proposed.equals(value.text()) && value.how() == Provenance.ANSWERED;
   }
@@ -109,6 +119,7 @@ public final class RepliesToRecordValues {
   public static Map<String, FieldValue> likely(Question question) {
     Map<String, FieldValue> valuesByPath = new LinkedHashMap<>();
     for (QuestionField field : question.fields()) {
+      // A value is made up only for a field that must be answered.
       String example = field.isNeeded() ? field.example() : "";
       String arbitraryValue = field.choices().isEmpty() ? example : field.choices().get(0).value();
       String fallback = field.safe().isEmpty() ? arbitraryValue : field.safe();

@@ -29,14 +29,20 @@ public final class RiskEditor {
 
   /** The risks whose fixes the page would list now, in its order. */
   public List<Risk> onPage() {
+    // The empty text is the relative path for the page's links, which are not used here.
     return Page.of(session.review(), "").fixes().stream()
+        // A fix is a statement about a fact, and only facts that are risks can be dismissed.
         .map(Statement::fact)
         .filter(Risk.class::isInstance)
         .map(Risk.class::cast)
         .toList();
   }
 
-  /** Records that a risk does not apply, or else says what is wrong with the reason. */
+  /**
+   * Records that a risk does not apply, or else says what is wrong with the reason.
+   *
+   * @param because the user's reason for dismissing it
+   */
   public Optional<String> dismiss(Risk risk, String because) {
     Map<String, String> values = new LinkedHashMap<>();
     String componentsPath = DesignRecordKey.of(DismissedRisk.COMPONENTS, risk.id());

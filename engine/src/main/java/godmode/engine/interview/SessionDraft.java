@@ -45,9 +45,14 @@ public final class SessionDraft implements AutoCloseable {
   /** The draft's path relative to the root. */
   private final String path;
 
+  /** The person who answers, and who is recorded as the author of the answers. */
   private final String user;
+
   private final Instant now;
+
+  /** The open lock file. */
   private final FileChannel channel;
+
   private final @Nullable FileLock lock;
 
   private SessionDraft(
@@ -140,6 +145,8 @@ public final class SessionDraft implements AutoCloseable {
                 answers.put(field, text);
               }
             });
+    // "decided.PATH" holds the note on an answer: how it was given, its evidence, the rejected
+    // recommendation and the reason.
     for (String decisionPath : saved.get().keys("decided")) {
       String notePrefix = "decided." + DesignRecordKey.key(decisionPath) + ".";
       notes.put(
@@ -155,6 +162,7 @@ public final class SessionDraft implements AutoCloseable {
       answers.keySet().removeIf(field -> field.matches("operations\\..*\\.data"));
       answers.put("operations", operations(saved.get()));
     }
+    // A value that the schema rejects is dropped, so that its question is asked again.
     answers
         .entrySet()
         .removeIf(e -> DesignRecordSchema.check(e.getKey(), e.getValue()).isPresent());
@@ -163,6 +171,7 @@ public final class SessionDraft implements AutoCloseable {
     if (!answers.isEmpty()) {
       session.answers().answer(answers, notes);
     }
+    // Only an answer with a note is a decision; the others are details such as reasons.
     return (int) answers.keySet().stream().filter(notes::containsKey).count();
   }
 
@@ -183,6 +192,7 @@ public final class SessionDraft implements AutoCloseable {
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
+    // PART reads an incomplete record, which a draft is.
     DesignRecord.ReadResult readResult =
         DesignRecord.read(path, Files.readString(file), DesignRecord.Kind.PART);
     return readResult.problems().isEmpty()
@@ -198,6 +208,8 @@ public final class SessionDraft implements AutoCloseable {
       AtomicFile.write(
           file,
           DesignRecordWriter.apply(
+              // The empty text is the record to add to: the draft holds only this session's
+              // answers.
               "", session.answers().answered(), author, session.answers().notes()));
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

@@ -81,7 +81,8 @@ public final class SessionFiles {
    * What is to be written.
    *
    * @param review the review with the record as it will be written
-   * @param documented the review that documents are made of
+   * @param documented the review that documents are made of; expired acceptances of findings still
+   *     count in it, so that the documents do not change with the date
    * @param files the design record first, and then the documents
    */
   private record Planned(Review review, Review documented, List<Document> files) {}
@@ -120,6 +121,8 @@ public final class SessionFiles {
     answeredPaths.addAll(unattributedValues.keySet());
     Review review = session.review();
     String path = session.project().recordPath(session.system());
+    // Decisions that rest on a changed CAP answer are marked as stale. The old record is read as a
+    // PART because it may not exist yet.
     return DesignRecordWriter.stale(
         DesignRecordWriter.withoutDroppedEntries(newRecordText),
         StaleDecisions.of(
@@ -129,7 +132,10 @@ public final class SessionFiles {
             answeredPaths));
   }
 
-  /** A decision that neither a person nor an option gave follows from another answer. */
+  /**
+   * Returns the notes on how each answer came about. A decision that was neither asked, which gives
+   * it a note, nor set on the command line, must follow from another answer.
+   */
   private Map<String, DesignRecordWriter.Note> notes() {
     Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>(session.answers().notes());
     session.answers().answered().keySet().stream()
@@ -227,7 +233,8 @@ public final class SessionFiles {
   /** Compares the files with what {@link #write} would leave behind. */
   public Checked check() throws IOException {
     boolean hasOpenGate = session.review().open().stream().anyMatch(OpenDecision::isGate);
-    // While a decision that gates the rest is open, only the documents are compared.
+    // While the CAP decision (the gate) is open, no record can be written, so only the documents
+    // are compared.
     if (hasOpenGate) {
       return check(
           session.documented(session.answers().declared(), session.withCounterexamples()),
@@ -237,6 +244,7 @@ public final class SessionFiles {
     Document record = plan.files().get(0);
     boolean hasAnswers =
         !session.answers().answered().isEmpty() || !session.answers().fromFile().isEmpty();
+    // Only an existing record can be out of date, and only through new answers.
     boolean isRecordStale =
         hasAnswers
             && currentText(record.path()).filter(it -> !it.equals(record.text())).isPresent();

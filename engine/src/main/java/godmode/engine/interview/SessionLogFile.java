@@ -47,6 +47,7 @@ final class SessionLogFile {
       while (bytes.hasRemaining()) {
         channel.write(bytes);
       }
+      // The argument also flushes the file's metadata, such as its new length.
       channel.force(true);
       isWritten = true;
     } finally {

@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Marks decisions that depend on a data class's CAP choice for review when that choice changes. */
+/**
+ * Marks decisions for another look when the CAP choice that they rest on changes. That choice says
+ * how a data class, such as "orders", behaves in a network partition. A path is the key of a
+ * decision in the design record.
+ */
 final class StaleDecisions {
   private StaleDecisions() {}
 
@@ -20,7 +24,9 @@ final class StaleDecisions {
   static List<String> dependents(DecisionContext context, String dataClass) {
     String dataPrefix = "data." + DesignRecordKey.key(dataClass) + ".";
     List<String> paths = new ArrayList<>();
-    List.of("else", "conflicts.strategy", "rpo", "rto").forEach(f -> paths.add(dataPrefix + f));
+    // "else" is PACELC's choice between latency and consistency in normal operation.
+    List.of("else", "conflicts.strategy", "rpo", "rto")
+        .forEach(field -> paths.add(dataPrefix + field));
     for (BusinessOperation operation : context.operations()) {
       if (operation.dataClass().equals(dataClass)) {
         paths.add(DesignRecordKey.of("operations.*.consistency", operation.id()));
@@ -32,7 +38,7 @@ final class StaleDecisions {
     }
     paths.add("consensus.protocol");
     paths.add("consensus.because");
-    List.of("during", "healing", "after").forEach(f -> paths.add("partition-plan." + f));
+    List.of("during", "healing", "after").forEach(field -> paths.add("partition-plan." + field));
     return paths;
   }
 
@@ -57,6 +63,7 @@ final class StaleDecisions {
         Optional<String> newValue = after.text(path);
         if (oldValue.isPresent() && newValue.isPresent() && !oldValue.equals(newValue)) {
           for (String dependent : dependents(context, dataClass)) {
+            // A decision that was never made, or was made again in this session, is not stale.
             if (before.text(dependent).isPresent() && !answeredPaths.contains(dependent)) {
               reasonsByPath.putIfAbsent(
                   dependent, path + " was " + oldValue.get() + " and is " + newValue.get());

@@ -17,10 +17,15 @@ import java.util.UUID;
 /**
  * The downloaded archives, each in a file that is named after its digest. No name from a server or
  * a repository becomes a path.
+ *
+ * @param folder the directory that holds the archives
  */
 public record DownloadCache(Path folder) {
 
-  /** Leaves room for the headers of an archive that is not compressed. */
+  /**
+   * The limit on the unpacked content, doubled to leave room for the headers of an archive that is
+   * not compressed.
+   */
   private static final int ARCHIVE_BYTES_MAX = 2 * TarArchive.BYTES_MAX;
 
   /** The folder in the user's cache. */

@@ -19,9 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The charts and modules that reviews read from the cache.
+ * Pins the downloaded Helm charts and Terraform modules that reviews read from the cache.
  *
- * @param digests {@code sha256:} and 64 hexadecimal digits, for the archive of each item
+ * @param digests the digest of each item's archive, as {@code sha256:} and 64 hexadecimal digits;
+ *     an item is a chart or module with its source and version
  */
 public record LockFile(SortedMap<Item, String> digests) {
 
@@ -30,6 +31,7 @@ public record LockFile(SortedMap<Item, String> digests) {
 
   public static final LockFile EMPTY = new LockFile(new TreeMap<>());
 
+  /** The version of the file's format. */
   private static final long SCHEMA = 1;
 
   public LockFile {
