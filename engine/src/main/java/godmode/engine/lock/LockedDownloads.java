@@ -16,11 +16,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Answers readers from a lock file and the cache, and remembers what they asked for. */
+/**
+ * Answers readers from a lock file and the cache, and remembers what they asked for. An item is one
+ * version of a Helm chart or Terraform module; a family is all versions of one.
+ */
 public final class LockedDownloads implements Downloads {
 
   /** The result for a withheld item: it is locked, has no files, and causes no notice. */
-  private static final Lookup WITHHELD = new Lookup(true, Map.of(), Optional.empty());
+  private static final Lookup WITHHELD =
+      new Lookup(/* isLocked= */ true, /* files= */ Map.of(), /* problem= */ Optional.empty());
 
   private final LockFile lock;
   private final DownloadCache cache;
@@ -65,9 +69,11 @@ public final class LockedDownloads implements Downloads {
     }
     Optional<String> digest = lock.digest(item);
     if (digest.isEmpty()) {
+      // A lock file that names the same source in another version is out of date, which the user is
+      // told.
       return lockedSources.contains(item.withoutVersion())
           ? new Lookup(
-              false,
+              /* isLocked= */ false,
               Map.of(),
               Optional.of(
                   item
@@ -79,7 +85,7 @@ public final class LockedDownloads implements Downloads {
     Map<String, byte[]> files =
         digest.flatMap(cache::read).map(archive -> unpack(item, archive)).orElse(Map.of());
     return new Lookup(
-        true,
+        /* isLocked= */ true,
         files,
         Optional.of(item + " is missing from the cache, or damaged; run `godmode download`")
             .filter(unused -> files.isEmpty()));
@@ -87,6 +93,7 @@ public final class LockedDownloads implements Downloads {
 
   private static Map<String, byte[]> unpack(Item item, byte[] archive) {
     try {
+      // A chart's archive has a top folder, which is removed from the paths.
       return item.kind() == Kind.CHART ? TarArchive.readChart(archive) : TarArchive.read(archive);
     } catch (IOException e) {
       return Map.of();
@@ -113,6 +120,7 @@ public final class LockedDownloads implements Downloads {
     statesByFamily()
         .forEach(
             (family, ownStates) -> {
+              // A family that the other review never asked for cannot differ.
               Map<Item, State> otherStates = otherStatesByFamily.getOrDefault(family, ownStates);
               Set<State> states = new HashSet<>(ownStates.values());
               states.addAll(otherStates.values());

@@ -53,6 +53,7 @@ public final class StoreProductNames {
         .or(() -> catalog.byImage(normalizedName))
         .or(() -> catalog.byUrlScheme(normalizedName + "://host"))
         .or(() -> byWords(normalizedName, catalog))
+        // A product that keeps no data, such as a gateway, is no store.
         .filter(it -> it.type().keepsState());
   }
 
@@ -66,6 +67,7 @@ public final class StoreProductNames {
             .filter(
                 it -> List.of(it.name().toLowerCase(Locale.ROOT).split(" ", -1)).containsAll(words))
             .toList();
+    // A single word is too vague, and several matches are ambiguous.
     return matchingStores.stream()
         .filter(unused -> words.size() > 1 && matchingStores.size() == 1)
         .findFirst();
@@ -89,12 +91,15 @@ public final class StoreProductNames {
     return family(product).equals(Optional.of(ReplicationFamily.SERVERLESS));
   }
 
-  /** Whether a plan has to say who replaces a failed primary. */
+  /** Whether a planned design has to say who replaces a failed primary. */
   public static boolean hasPrimary(Technology product) {
     return family(product).equals(Optional.of(ReplicationFamily.PRIMARY_REPLICA));
   }
 
-  /** Whether a plan can make its primary wait for a replica, and fence it. */
+  /**
+   * Whether a planned design can make the product's primary wait for a replica, and fence it. That
+   * is offered for databases only, not for caches such as Redis.
+   */
   public static boolean canReplicateSynchronously(Technology product) {
     return hasPrimary(product) && product.type() == ComponentType.DATABASE;
   }

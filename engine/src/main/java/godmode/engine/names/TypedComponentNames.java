@@ -53,6 +53,7 @@ public final class TypedComponentNames {
    */
   private List<String> preferServiceNamed(List<String> ids, String word) {
     List<String> serviceIds =
+        // The subject of a name is its words without general ones such as "service".
         ServiceName.allOf(design).entrySet().stream()
             .filter(
                 it -> ids.contains(it.getKey()) && it.getValue().subject().equals(List.of(word)))

@@ -28,6 +28,8 @@ final class DescribedSystem {
 
   private final Topic topic;
   private final SystemDescription description;
+
+  /** The name of the store in the design record. */
   private final String store;
 
   /** The values of the design record, by path. */
@@ -97,6 +99,7 @@ final class DescribedSystem {
   private void putConsistency(int replicas) {
     Optional<Consistency> consistency = description.consistency();
     boolean needsLatestReads =
+        // Strong and sequential consistency both rule out reads from a replica that has diverged.
         consistency
             .filter(level -> level == Consistency.STRONG || level == Consistency.SEQUENTIAL)
             .isPresent();
@@ -111,6 +114,7 @@ final class DescribedSystem {
           DATA_PREFIX + "partition",
           description.partition().get() == Partition.SERVE ? "serve" : "refuse");
     } else if (consistency.isPresent()) {
+      // By the CAP theorem, reads of the latest write require the minority side to refuse.
       put(DATA_PREFIX + "partition", needsLatestReads ? "refuse" : "serve");
     }
   }

@@ -71,8 +71,8 @@ public record Finding(
         execution,
         status,
         stability,
-        "",
-        "certain");
+        /* fingerprint= */ "",
+        /* confidence= */ "certain");
   }
 
   /** A new finding, with the stability of its rule. */
@@ -98,7 +98,7 @@ public record Finding(
         environments,
         locations,
         execution,
-        "new",
+        /* status= */ "new",
         Rules.stability(rule).word());
   }
 

@@ -23,6 +23,6 @@ public record FixRequest(
 
   /** A request for the edits of findings. */
   public FixRequest(Optional<String> path, Optional<String> environment, List<String> rules) {
-    this(path, environment, rules, false);
+    this(path, environment, rules, /* risks= */ false);
   }
 }

@@ -66,6 +66,7 @@ public record FixResponse(
 
   static FixResponse of(Fixer.Result result) {
     List<Patch> patches = result.proposals().stream().map(Proposal::patch).toList();
+    // A response must not carry a secret, so such edits are left to the command line.
     Stream<Refusal> refusalsForSecrets =
         patches.stream()
             .filter(Patch::addsSecret)

@@ -100,9 +100,14 @@ final class Generation {
           "use a number from 0 to 9, or names separated by commas");
     }
     return new CodeGenerator(
-        packageName, members, Optional.empty(), zones.orElse(Zones.ANY), Set.of());
+        packageName,
+        members,
+        /* name= */ Optional.empty(),
+        zones.orElse(Zones.ANY),
+        /* leftOut= */ Set.of());
   }
 
+  /** The variant of a pattern to generate: that for the language, or its deployment files. */
   private static Flavour flavour(Pattern pattern, Language language) {
     // Deployment files are the same for every language.
     if (pattern.flavours().contains(Flavour.DEPLOYMENT)) {
@@ -118,6 +123,7 @@ final class Generation {
   }
 
   private static KubernetesNamespace namespace(String name, List<SourceFile> files) {
+    // A namespace is refused if no file has Kubernetes resources to which it could apply.
     if (!KubernetesNamespace.isName(name)
         || files.stream().noneMatch(KubernetesNamespace::matters)) {
       throw Refused.of(
@@ -128,6 +134,10 @@ final class Generation {
     return new KubernetesNamespace(name);
   }
 
+  /**
+   * The libraries that the generated code needs. Only Java code needs any; deployment patterns have
+   * no variant for a language.
+   */
   private static List<String> libraries(List<Pattern> patterns, Flavour flavour) {
     List<Pattern> codePatterns =
         patterns.stream().filter(it -> it.flavours().contains(flavour)).distinct().toList();

@@ -54,16 +54,19 @@ final class KnownFacts {
     Map<String, String> words = new LinkedHashMap<>();
     put(words, "db", technology());
     put(words, "stance", store.flatMap(Technology::cap).map(it -> it.stance().word()));
-    put(words, "fencing", store.flatMap(Technology::fencing).map(KnownFacts::hasToken));
+    put(words, "fencing", store.flatMap(Technology::fencing).map(KnownFacts::tokenWord));
     put(words, "consistency", system.consistency().map(RequestJson::word));
     put(words, "availability", system.availability().map(KnownFacts::availability));
     put(words, "partition", system.partition().map(RequestJson::word));
     put(words, "algorithm", system.algorithm());
     put(words, "members", system.nodes().map(KnownFacts::countCategory));
     put(words, "zones", system.zones().map(KnownFacts::countCategory));
-    put(words, "regions", system.regions().map(n -> n > 1 ? "several" : "one"));
-    put(words, "services", system.services().map(n -> n > 1 ? "several" : "one"));
-    put(words, "team", system.team().map(n -> n > SMALL_TEAM_MAX_SIZE ? "large" : "small"));
+    put(words, "regions", system.regions().map(count -> count > 1 ? "several" : "one"));
+    put(words, "services", system.services().map(count -> count > 1 ? "several" : "one"));
+    put(
+        words,
+        "team",
+        system.team().map(teamSize -> teamSize > SMALL_TEAM_MAX_SIZE ? "large" : "small"));
     put(words, "purpose", system.purpose().map(RequestJson::word));
     put(words, "data", system.data().map(RequestJson::word));
     put(words, "size", system.size().map(RequestJson::word));
@@ -78,7 +81,7 @@ final class KnownFacts {
     word.ifPresent(value -> words.put(name, value));
   }
 
-  private static String hasToken(FencingSupport fencing) {
+  private static String tokenWord(FencingSupport fencing) {
     return fencing.hasToken() ? "yes" : "no";
   }
 

@@ -13,7 +13,8 @@ import java.time.Duration;
 public record Limits(Duration time, int states, long bytes) {
 
   /** Allows 256 MiB, and suffices for every protocol and most models. */
-  public static final Limits STANDARD = new Limits(Duration.ofSeconds(20), 500_000, 256L << 20);
+  public static final Limits STANDARD =
+      new Limits(Duration.ofSeconds(20), /* states= */ 500_000, /* bytes= */ 256L << 20);
 
   /** Ends a search when the time is over. */
   CounterexampleFinder.Budget budget() {

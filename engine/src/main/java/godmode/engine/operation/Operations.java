@@ -19,7 +19,7 @@ public final class Operations {
 
   /** On the standard engine, with the standard limits, for an embedding program. */
   public static Operations in(Workspace workspace) {
-    return in(workspace, Clock.systemUTC(), "");
+    return in(workspace, Clock.systemUTC(), /* user= */ "");
   }
 
   /**
@@ -42,6 +42,7 @@ public final class Operations {
     Simulations simulations = new Simulations(limits);
     Supplier<Generation> generation = memoize(Generation::new);
     Supplier<Pages> pages = memoize(Pages::new);
+    // The skill is the implementation of the operation "advise".
     Supplier<Skill> skill =
         memoize(() -> new Skill(engine, repositories, simulations, generation.get()));
     return new Operations(
@@ -53,7 +54,7 @@ public final class Operations {
                     + " and the rejected alternatives; can also generate code, simulate, or check.",
                 SkillRequest.class,
                 SkillResponse.class,
-                false,
+                /* writes= */ false,
                 request -> skill.get().answer(request)),
             new Operation<>(
                 "detect",
@@ -61,7 +62,7 @@ public final class Operations {
                 "Reads the files of a repository and shows its services, stores and connections.",
                 DetectRequest.class,
                 DetectResponse.class,
-                false,
+                /* writes= */ false,
                 repositories::detect),
             new Operation<>(
                 "review",
@@ -69,7 +70,7 @@ public final class Operations {
                 "Checks the design of a repository: findings with file, line and fix, the ranked risks, and what happens to users and to each store when something fails. With since, also what a change made worse or better.",
                 ReviewRequest.class,
                 ReviewResponse.class,
-                false,
+                /* writes= */ false,
                 repositories::review),
             new Operation<>(
                 "explain",
@@ -77,7 +78,7 @@ public final class Operations {
                 "Prints the page of a rule, a technology or a concept.",
                 ExplainRequest.class,
                 ExplainResponse.class,
-                false,
+                /* writes= */ false,
                 request -> pages.get().of(request)),
             new Operation<>(
                 "questions",
@@ -85,7 +86,7 @@ public final class Operations {
                 "Lists the decisions that files cannot show, with legal answers.",
                 QuestionsRequest.class,
                 QuestionsResponse.class,
-                false,
+                /* writes= */ false,
                 repositories::questions),
             new Operation<>(
                 "answer",
@@ -93,7 +94,7 @@ public final class Operations {
                 "Takes decisions and shows what follows from them; can write the design record.",
                 AnswerRequest.class,
                 AnswerResponse.class,
-                true,
+                /* writes= */ true,
                 repositories::answer),
             new Operation<>(
                 "simulate",
@@ -101,7 +102,7 @@ public final class Operations {
                 "Runs a protocol under faults, or searches a model for a violation.",
                 SimulateRequest.class,
                 SimulateResponse.class,
-                false,
+                /* writes= */ false,
                 simulations::run),
             new Operation<>(
                 "generate",
@@ -109,7 +110,7 @@ public final class Operations {
                 "Returns the code of patterns, with tests that inject the fault they are for.",
                 GenerateRequest.class,
                 GenerateResponse.class,
-                false,
+                /* writes= */ false,
                 request -> generation.get().of(request)),
             new Operation<>(
                 "fix",
@@ -117,7 +118,7 @@ public final class Operations {
                 "Returns verified edits that resolve findings, with their effect and the steps that a running system needs. Changes no file.",
                 FixRequest.class,
                 FixResponse.class,
-                false,
+                /* writes= */ false,
                 repositories::fix)));
   }
 
