@@ -76,6 +76,7 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
   /** One finding for each dangerous transition, with all environments in which it occurs. */
   static List<Finding> findings(Transitions transitions, Severity severity) {
     return transitions.grouped().stream()
+        // A group holds the same transition in several environments, so its first stands for all.
         .filter(transitionGroup -> transitionGroup.get(0).effect().isDangerous())
         .map(transitionGroup -> finding(transitionGroup, severity))
         .toList();
@@ -92,6 +93,7 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
         emptyStartFingerprints.add(fingerprint(transitionGroup.get(0)));
       }
     }
+    // Both findings must be about the same store and point at the same changed line.
     return (regression, danger) ->
         regression.rule().equals(FailureChangesSinceRevision.RULE)
             && emptyStartFingerprints.contains(danger.fingerprint())
@@ -114,7 +116,7 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
         severity,
         first.isCertain() ? Confidence.CERTAIN : Confidence.LIKELY,
         first.component(),
-        first.component(),
+        /* subject= */ first.component(),
         first.message(),
         first.effect().meaning(),
         first.steps().isEmpty()
@@ -130,8 +132,8 @@ public final class DangerousChange implements RuleProvider, Rule.OfDesign, DataD
             .map(origin -> new SupportingFact(first.topic(), origin))
             .toList(),
         fingerprint(first),
-        Optional.empty(),
-        List.of());
+        /* counterexample= */ Optional.empty(),
+        /* path= */ List.of());
   }
 
   private static String fingerprint(Transition transition) {

@@ -54,7 +54,12 @@ public record MergeCheck(
    * last store or only a disk, or weaken a workload of an unknown operator.
    */
   public static boolean hasTransitions(Session session, Optional<String> since) throws IOException {
-    Options options = new Options(Optional.empty(), Optional.empty(), since, false);
+    Options options =
+        new Options(
+            /* failOn= */ Optional.empty(),
+            /* baseline= */ Optional.empty(),
+            since,
+            /* preview= */ false);
     MergeCheck check = of(session, session.review(), options);
     return !check.transitions.found().isEmpty()
         || check.changes.stream()
@@ -68,12 +73,14 @@ public record MergeCheck(
    * @throws UserError if the revision cannot be reviewed, or the configuration names no known rule
    */
   public static MergeCheck of(Session session, Review review, Options options) throws IOException {
+    // Empty for "never", with which no finding fails the check.
     Optional<Severity> failOn =
         Severity.ofWord(options.failOn.or(session::failOn).orElse(Severity.ERROR.word()));
     Optional<RevisionComparison> revision =
         options.since.isPresent()
             ? Optional.of(RevisionComparison.of(session, review, options.since.get()))
             : Optional.empty();
+    // The findings that are not new: those in the baseline, and those of the earlier revision.
     Optional<PreviousFindings> previous =
         Stream.concat(
                 options.baseline.map(baseline -> baseline.comparison(review)).stream(),
@@ -136,8 +143,11 @@ public record MergeCheck(
    */
   private static Set<String> advisoryFingerprints(
       Config config, Review review, List<Finding> dangers, DevelopmentEnvironments development) {
+    // An opt-in source is a kind of fact that was added after the rules which read it.
     Stream<Finding> unenforced =
         review.findings().stream().filter(it -> !config.enforced().containsAll(OptInSource.of(it)));
+    // A dangerous change blocks only if the configuration has the key "transitions", and never in
+    // development environments.
     Stream<Finding> tolerated =
         dangers.stream()
             .filter(

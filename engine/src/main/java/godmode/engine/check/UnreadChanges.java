@@ -79,12 +79,14 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
   }
 
   private static Stream<UnreadInput> unread(Topology topology) {
+    // A detail, such as an unset value, cannot hide a component.
     return topology.unread().stream().filter(it -> !it.isDetail());
   }
 
   /** Stores of which not even the size is known, such as those of a module from elsewhere. */
   private static Stream<UnreadInput> unreadStores(Topology topology) {
     return topology.components().stream()
+        // Only a store that the repository deploys is expected to have a size in its files.
         .filter(it -> it.type().keepsState() && it.presence() == ExistenceEvidenceKind.DEPLOYED)
         .flatMap(
             store ->
@@ -97,6 +99,7 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
 
   private static Optional<String> whySizeIsUnknown(Component store) {
     for (Facts facts : store.facts().values()) {
+      // An unknown size that is not absent is set in a file, but could not be read.
       if (facts.get(Attributes.MEMBERS) instanceof Fact.Unknown<Integer> size && !size.isAbsent()) {
         return Optional.of("the size of " + store.id() + " is unknown: " + size.why());
       }
@@ -106,6 +109,7 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
 
   /** Identifies an unread input across revisions, in which its line may have moved. */
   private static List<String> withoutLine(UnreadInput input) {
+    // The step is the remedy in the input's message, without names that may differ.
     return List.of(input.at().file(), input.step());
   }
 
@@ -156,6 +160,8 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
     if (change.isRemoval()) {
       return change.undecided(change.component() + " was removed, or can no longer be read");
     }
+    // Fewer services that use a store look like an improvement, but a client may only be
+    // unreadable.
     return change.direction() == ChangeDirection.BETTER && change.isAboutUsers()
         ? change.undecided(change.message() + ", as far as the files can be read")
         : change;

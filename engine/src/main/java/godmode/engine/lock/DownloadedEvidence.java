@@ -22,6 +22,7 @@ public final class DownloadedEvidence {
       return evidence;
     }
     return evidence.stream()
+        // A mounted path is the path under which a file of a downloaded chart is read.
         .filter(item -> !(isAboutFile(item.claim()) && isInDownload(item)))
         .map(
             item ->

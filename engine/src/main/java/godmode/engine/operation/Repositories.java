@@ -44,6 +44,8 @@ final class Repositories {
   private final Engine engine;
   private final Workspace workspace;
   private final Clock clock;
+
+  /** The name of the person to whom saved decisions are attributed. */
   private final String user;
 
   Repositories(Engine engine, Workspace workspace, Clock clock, String user) {
@@ -62,7 +64,7 @@ final class Repositories {
     try {
       return step.run();
     } catch (UserError e) {
-      throw Refused.of(Code.NOT_POSSIBLE, "", String.valueOf(e.getMessage()));
+      throw Refused.of(Code.NOT_POSSIBLE, /* field= */ "", String.valueOf(e.getMessage()));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
@@ -81,6 +83,15 @@ final class Repositories {
     return session;
   }
 
+  /**
+   * Opens a session on a repository.
+   *
+   * @param path its directory in the workspace; empty for the root
+   * @param system the design record to use, if the repository has several
+   * @param environment the only environment to review; empty for all
+   * @param answers decisions by their path in the design record
+   * @param options changes the session request before it is used
+   */
   private Session openSession(
       Optional<String> path,
       Optional<String> system,
@@ -95,7 +106,7 @@ final class Repositories {
                 engine,
                 options.apply(
                     SessionRequest.of(List.of(directory), clock)
-                        .withAnswers(system, Optional.empty(), answers)
+                        .withAnswers(system, /* file= */ Optional.empty(), answers)
                         .in(environment.map(Environment::named)))));
   }
 
@@ -184,6 +195,7 @@ final class Repositories {
             sessionRequest ->
                 sessionRequest
                     .showing(request.counterexamples())
+                    // A comparison also judges charts with their cluster mode switched on.
                     .withClusterMode(request.since().isPresent()));
     MergeCheck check = translateErrors(() -> mergeCheck(session, request.since()));
     // A change that deletes the last component leaves nothing to detect, but it must still be
@@ -208,13 +220,20 @@ final class Repositories {
     return MergeCheck.of(
         session,
         session.withCounterexamples(),
-        new MergeCheck.Options(Optional.empty(), BaselineFile.configured(session), since, false));
+        new MergeCheck.Options(
+            /* failOn= */ Optional.empty(),
+            BaselineFile.configured(session),
+            since,
+            /* preview= */ false));
   }
 
   FixResponse fix(FixRequest request) {
+    // A request selects either the ranked risks or the findings of named rules.
     if (request.risks() && !request.rules().isEmpty()) {
       throw Refused.of(
-          Code.NOT_POSSIBLE, "", "risks fixes risks and rules selects findings; use one of them");
+          Code.NOT_POSSIBLE,
+          /* field= */ "",
+          "risks fixes risks and rules selects findings; use one of them");
     }
     Session session = at(request.path());
     var isSelected =
@@ -224,7 +243,7 @@ final class Repositories {
                     session,
                     request.rules(),
                     request.environment().map(Environment::named),
-                    false));
+                    /* preview= */ false));
     if (request.risks()) {
       Fixer fixer =
           translateErrors(
@@ -246,7 +265,7 @@ final class Repositories {
             UnaryOperator.identity());
     return new QuestionsResponse(
         session.system(),
-        Questionnaire.open(session.review(), path -> false).stream()
+        Questionnaire.open(session.review(), /* mustAskAgain= */ answerPath -> false).stream()
             .map(
                 question ->
                     new QuestionsResponse.Question(
@@ -280,7 +299,8 @@ final class Repositories {
             Optional.empty(),
             request.answers(),
             UnaryOperator.identity());
-    Interview interview = new Interview(session, List.of(), MAX_INTERVIEW_ROUNDS);
+    Interview interview = new Interview(session, /* parts= */ List.of(), MAX_INTERVIEW_ROUNDS);
+    // Answers are impossible if no system can satisfy them together.
     refuseConflicts(interview.impossible());
     // The gate is closed until the user has decided how the data behaves in a network partition.
     boolean hasRequiredDecisions = !interview.isGateClosed();
@@ -292,6 +312,7 @@ final class Repositories {
               + String.join(
                   ", ",
                   session.review().open().stream()
+                      // A gate decision is one that is required before anything can be written.
                       .filter(it -> it.isGate())
                       .map(it -> it.path())
                       .toList()));

@@ -104,10 +104,11 @@ public final class RequestJson {
 
   private static <Q> Q validated(@Nullable Q request, Class<Q> type) {
     if (request == null) {
-      throw Refused.of(Code.INVALID_JSON, "", "the request is null; send a JSON object");
+      throw Refused.of(
+          Code.INVALID_JSON, /* field= */ "", "the request is null; send a JSON object");
     }
     if (type.isRecord()) {
-      checkRanges(request, type, "");
+      checkRanges(request, type, /* path= */ "");
     }
     return request;
   }
@@ -180,6 +181,7 @@ public final class RequestJson {
     if (firstMessageLine(exception).startsWith("Missing required creator property")) {
       return new Problem(Code.MISSING_FIELD, field, field + " is missing", List.of());
     }
+    // The empty field path means that the top-level value has the wrong type.
     if (field.isEmpty()) {
       return new Problem(Code.INVALID_JSON, "", "the request is no JSON object", List.of());
     }
@@ -191,6 +193,7 @@ public final class RequestJson {
   }
 
   private static String describeType(@Nullable Class<?> type) {
+    // A type that Jackson does not report is described as an object, too.
     if (type == null || Map.class.isAssignableFrom(type) || type.isRecord()) {
       return "an object";
     }
@@ -210,6 +213,7 @@ public final class RequestJson {
   private static String fieldPath(JsonMappingException exception) {
     StringBuilder field = new StringBuilder();
     for (JsonMappingException.Reference step : exception.getPath()) {
+      // A step without a name is an index in a list.
       if (step.getFieldName() == null) {
         field.append('[').append(step.getIndex()).append(']');
       } else {
@@ -256,6 +260,7 @@ public final class RequestJson {
             field + " is " + number + "; use a number from " + range.min() + " to " + range.max(),
             List.of(range.min() + " to " + range.max()));
       }
+      // A nested record has ranges of its own.
       if (unwrapped != null && unwrapped.getClass().isRecord()) {
         checkRanges(unwrapped, unwrapped.getClass(), field + ".");
       }

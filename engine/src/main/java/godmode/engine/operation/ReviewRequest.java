@@ -25,6 +25,7 @@ public record ReviewRequest(
             "Git revision to compare with, such as HEAD or origin/main. Use it after editing files: the response then says what got worse or better, and which findings are new.")
         Optional<String> since) {
   public ReviewRequest {
+    // Jackson passes null for a field that the request omits.
     answers = Absent.map(answers);
   }
 

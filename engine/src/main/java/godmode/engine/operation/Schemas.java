@@ -19,7 +19,9 @@ import java.util.Optional;
 public final class Schemas {
   private static final String DEFINITIONS = "#/$defs/";
 
+  /** The start of each {@code $ref}, such as {@code #/$defs/}. */
   private final String prefix;
+
   private final Map<String, Object> definitions = new LinkedHashMap<>();
 
   /**

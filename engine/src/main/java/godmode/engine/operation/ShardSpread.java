@@ -48,10 +48,10 @@ final class ShardSpread {
         Outcome.HOLDS,
         List.of("strategy=" + strategy, "shards=" + shards, "keys=" + KEY_COUNT),
         List.of("each key is on one shard"),
-        1,
-        0,
-        List.of(),
-        List.of(),
+        /* runs= */ 1,
+        /* violations= */ 0,
+        /* violated= */ List.of(),
+        /* steps= */ List.of(),
         List.of(
             measure(
                 "keys on the fullest shard, compared to the mean",
@@ -59,10 +59,11 @@ final class ShardSpread {
                 KEY_COUNT / shards),
             measure(
                 "new keys on the shard that gets most of them",
+                // Unless keys increase, new keys are spread like the existing ones.
                 increasing ? max(newKeysPerShard) : max(keysPerShard),
                 increasing ? KEY_COUNT - firstNewKey : KEY_COUNT),
             measure("keys that move when a shard is added", moved, KEY_COUNT)),
-        "");
+        /* command= */ "");
   }
 
   private static int max(int... counts) {
@@ -72,6 +73,7 @@ final class ShardSpread {
   private static Measure measure(String name, int part, int whole) {
     // Rounds to one decimal place.
     double percent = Math.round(PERCENT * 10 * part / whole) / 10.0;
+    // With a single value, the median, the 99th percentile and the maximum are equal.
     return new Measure(name, "percent", percent, percent, percent);
   }
 
@@ -96,15 +98,17 @@ final class ShardSpread {
 
   /** A lookup table moves only as many keys of each shard as give the new one its share. */
   private static LongToIntFunction placementAfterReassignment(int shards) {
+    // key / shards is a key's position in its shard; one position in every (shards + 1) moves to
+    // the new shard, whose index is "shards".
     return key -> (key / shards) % (shards + 1) == 0 ? shards : (int) (key % shards);
   }
 
   private static LongToIntFunction ring(int shards) {
     TreeMap<Long, Integer> ring = new TreeMap<>();
     for (int shard = 0; shard < shards; shard++) {
-      for (int n = 0; n < VIRTUAL_NODES; n++) {
+      for (int virtualNode = 0; virtualNode < VIRTUAL_NODES; virtualNode++) {
         // The negative inputs are distinct for each virtual node, and differ from all keys.
-        ring.put(mixed(-1L - shard * 1_000L - n), shard);
+        ring.put(mixed(-1L - shard * 1_000L - virtualNode), shard);
       }
     }
     return key -> {

@@ -32,6 +32,7 @@ public record SimulateRequest(
     @JsonPropertyDescription("Numbers of the protocol or model by name, such as read-quorum: 2.")
         Map<String, String> with) {
   public SimulateRequest {
+    // Jackson passes null for a field that the request omits.
     faults = Absent.list(faults);
     with = Absent.map(with);
   }

@@ -34,22 +34,23 @@ final class Simulations {
   }
 
   SimulateResponse run(SimulateRequest request) {
-    Map<String, String> protocols = SimulationRunner.protocols();
-    Map<String, String> models = RuleSimulator.named();
-    if (!protocols.containsKey(request.name()) && !models.containsKey(request.name())) {
-      TreeSet<String> validNames = new TreeSet<>(protocols.keySet());
-      validNames.addAll(models.keySet());
+    Map<String, String> descriptionsByProtocol = SimulationRunner.protocols();
+    Map<String, String> descriptionsByModel = RuleSimulator.named();
+    if (!descriptionsByProtocol.containsKey(request.name())
+        && !descriptionsByModel.containsKey(request.name())) {
+      TreeSet<String> validNames = new TreeSet<>(descriptionsByProtocol.keySet());
+      validNames.addAll(descriptionsByModel.keySet());
       throw Refused.value(
           "name",
           request.name() + " is no protocol and no model that needs no repository",
           validNames);
     }
     try {
-      return protocols.containsKey(request.name()) && !isModel(request)
+      return descriptionsByProtocol.containsKey(request.name()) && !isModel(request)
           ? runProtocol(request)
-          : checkModel(request, String.valueOf(models.get(request.name())));
+          : checkModel(request, String.valueOf(descriptionsByModel.get(request.name())));
     } catch (UserError e) {
-      throw Refused.of(Code.INVALID_VALUE, "", String.valueOf(e.getMessage()));
+      throw Refused.of(Code.INVALID_VALUE, /* field= */ "", String.valueOf(e.getMessage()));
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
@@ -87,8 +88,9 @@ final class Simulations {
                 request.faults().isEmpty() ? List.of(FaultParser.ALL) : request.faults(),
                 request.without(),
                 request.with()),
-            Optional.empty());
+            /* schedule= */ Optional.empty());
     long deadlineNanos = limits.end();
+    // The lambda tells the runner when to stop early.
     SimulationReport report =
         runner.report(
             (runs, failedRuns) -> System.nanoTime() - deadlineNanos > 0 || Limits.isInterrupted());
@@ -107,6 +109,7 @@ final class Simulations {
       steps.addAll(firstFailure.needed());
       command = firstFailure.command();
     }
+    // Fewer runs than requested mean that the deadline or an interrupt stopped them.
     Outcome outcome =
         report.failedRuns() > 0
             ? Outcome.VIOLATED
@@ -137,13 +140,15 @@ final class Simulations {
 
   private SimulateResponse checkModel(SimulateRequest request, String about) {
     CounterexampleSearchResult result =
-        RuleSimulator.named(request.name(), request.with(), Optional.empty(), limits.budget())
+        RuleSimulator.named(
+                request.name(), request.with(), /* replay= */ Optional.empty(), limits.budget())
             .end();
     return result.match(
         execution ->
             response(
                 request,
                 about,
+                // A model may also return an execution that only illustrates the claim.
                 execution.counterexample().endsInViolation() ? Outcome.VIOLATED : Outcome.HOLDS,
                 execution.counterexample().claim(),
                 execution.counterexample().bounds(),
@@ -181,7 +186,11 @@ final class Simulations {
       int states,
       List<String> steps) {
     StringBuilder command = new StringBuilder("godmode simulate ").append(request.name());
-    request.with().forEach((k, v) -> command.append(" --with ").append(k).append('=').append(v));
+    request
+        .with()
+        .forEach(
+            (setting, value) ->
+                command.append(" --with ").append(setting).append('=').append(value));
     return new SimulateResponse(
         request.name(),
         about,

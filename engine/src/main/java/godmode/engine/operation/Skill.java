@@ -27,7 +27,9 @@ import java.util.Optional;
 final class Skill {
   private static final int DEFAULT_SHARDS = 3;
 
+  /** The advice of each topic, by the topic's name. */
   private final Map<String, AdviceTopic> topics = AdviceCatalog.load().topics();
+
   private final ExplainableNameIndex names = ExplainableNameIndex.bundled();
   private final Engine engine;
   private final Repositories repositories;
@@ -70,6 +72,7 @@ final class Skill {
         verdict(
             topic, review, !findings.isEmpty() || !conflicts.isEmpty(), system.path().isEmpty()),
         conflicts.stream().map(ConflictingAnswers::explained).toList(),
+        // A described system has no files, so its findings lose their locations.
         system.path().isPresent()
             ? Views.findings(findings)
             : Views.findings(findings).stream().map(Finding::elsewhere).toList(),
@@ -95,6 +98,7 @@ final class Skill {
   private Technology technology(String name) {
     return names
         .technology(name)
+        // Only stores and brokers keep state, and only they can be named here.
         .filter(it -> it.type().keepsState())
         .orElseThrow(() -> Refused.value("system.db", names.unknownStore(name), names.stores()));
   }
@@ -114,6 +118,7 @@ final class Skill {
     return algorithm;
   }
 
+  /** The findings whose checklist item belongs to one of the topic's review sections. */
   private static List<godmode.core.review.Finding> findings(Topic topic, Review review) {
     return review.findings().stream()
         .filter(
@@ -164,6 +169,7 @@ final class Skill {
   private SimulateResponse simulated(
       AdviceTopic topic, Optional<AdviceTopic.Algorithm> algorithm, SystemDescription system) {
     String protocol = algorithm.map(AdviceTopic.Algorithm::simulate).orElse(topic.simulate());
+    // "shards" is no protocol, but names the built-in sharding simulation.
     if (protocol.equals("shards")) {
       return ShardSpread.of(
           system.algorithm().orElse("consistent-hashing"),
@@ -181,10 +187,10 @@ final class Skill {
         new SimulateRequest(
             words[0],
             system.nodes(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
+            /* runs= */ Optional.empty(),
+            /* seed= */ Optional.empty(),
+            /* faults= */ List.of(),
+            /* without= */ Optional.empty(),
             settings));
   }
 
@@ -206,10 +212,10 @@ final class Skill {
         new GenerateRequest(
             patterns,
             request.language(),
-            Optional.empty(),
+            /* packageName= */ Optional.empty(),
             // The generated cluster gets 3 to 7 members, the usual sizes of a consensus group.
             Optional.of(Math.max(3, Math.min(facts.voters(), 7))),
-            Optional.empty(),
-            Optional.empty()));
+            /* zones= */ Optional.empty(),
+            /* namespace= */ Optional.empty()));
   }
 }
