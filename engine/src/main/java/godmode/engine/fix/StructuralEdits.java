@@ -89,7 +89,7 @@ final class StructuralEdits {
       Target target, Finding finding, EditedSnapshot snapshot) {
     boolean updatesPeers =
         finding.remedy().changes().stream()
-            .anyMatch(site -> site.attribute().equals(Attributes.PEERS));
+            .anyMatch(change -> change.attribute().equals(Attributes.PEERS));
     // A single member has nobody to join, and a fix that updates the peers makes it join.
     if (!updatesPeers
         && !target.value().equals("1")

@@ -47,7 +47,10 @@ public final class SimulationRunner {
 
   private final Experiment experiment;
   private final ExperimentPlan plan;
+
+  /** Notes about the simulated network for the report, such as {@code round-trips=aws-2022}. */
   private final List<String> networkNotes;
+
   private final SimulationRequest request;
 
   /** The faults from the user's file; empty if faults are drawn at random. */
@@ -55,12 +58,12 @@ public final class SimulationRunner {
 
   private SimulationRunner(
       Experiment experiment,
-      SimulationPlanBuilder.Read read,
+      SimulationPlanBuilder.Read planWithNotes,
       SimulationRequest request,
       Optional<FaultSchedule> fixedSchedule) {
     this.experiment = experiment;
-    this.plan = read.plan();
-    this.networkNotes = read.network();
+    this.plan = planWithNotes.plan();
+    this.networkNotes = planWithNotes.network();
     this.request = request;
     this.fixedSchedule = fixedSchedule;
   }
@@ -76,7 +79,10 @@ public final class SimulationRunner {
     return descriptionsByName;
   }
 
-  /** The mutants of a protocol. */
+  /**
+   * The descriptions of a protocol's mutants, by name. A mutant is the protocol without one of its
+   * safety mechanisms.
+   */
   public static Map<String, String> mutants(String protocol) {
     return Experiments.named(protocol)
         .map(experiment -> experiment.metadata().mutants())
@@ -86,10 +92,10 @@ public final class SimulationRunner {
   /**
    * Prepares a simulation.
    *
-   * @param schedule a file with faults to use instead of random ones
+   * @param scheduleFile a file with faults to use instead of random ones
    * @throws UserError if the request is invalid
    */
-  public static SimulationRunner of(SimulationRequest request, Optional<Path> schedule)
+  public static SimulationRunner of(SimulationRequest request, Optional<Path> scheduleFile)
       throws IOException {
     Experiment experiment =
         Experiments.named(request.protocol())
@@ -100,18 +106,21 @@ public final class SimulationRunner {
                             + ValidationMessages.quote(request.protocol())
                             + "; use one of "
                             + String.join(", ", protocols().keySet())));
-    SimulationPlanBuilder.Read read =
+    SimulationPlanBuilder.Read planWithNotes =
         new SimulationPlanBuilder(experiment.metadata(), request).read();
     ProtocolRunConfiguration configuration =
-        new ProtocolRunConfiguration(experiment.metadata(), read.plan());
+        new ProtocolRunConfiguration(experiment.metadata(), planWithNotes.plan());
     Optional<FaultSchedule> fixedSchedule = Optional.empty();
-    if (schedule.isPresent()) {
+    if (scheduleFile.isPresent()) {
       fixedSchedule =
           Optional.of(
               FaultScheduleFile.read(
-                  tree(schedule.get()), read.plan().names(), configuration.faultTargets()));
+                  tree(scheduleFile.get()),
+                  planWithNotes.plan().names(),
+                  configuration.faultTargets()));
     }
-    SimulationRunner runner = new SimulationRunner(experiment, read, request, fixedSchedule);
+    SimulationRunner runner =
+        new SimulationRunner(experiment, planWithNotes, request, fixedSchedule);
     runner.tryOnce();
     return runner;
   }
@@ -136,10 +145,10 @@ public final class SimulationRunner {
     try {
       // The shortest possible run is enough for the protocol to reject its parameters.
       experiment.run(
-          plan.lasting(plan.clients(), 1),
+          plan.lasting(plan.clients(), /* newDuration= */ 1),
           FaultSchedule.NONE,
-          0,
-          new EventRecorder(experiment, setup(), 0));
+          /* seed= */ 0,
+          new EventRecorder(experiment, setup(), /* messagesMax= */ 0));
     } catch (IllegalArgumentException e) {
       throw new UserError(experiment.metadata().name() + ": " + e.getMessage());
     }
@@ -150,12 +159,14 @@ public final class SimulationRunner {
     return request.runs();
   }
 
-  /** Performs the requested runs, unless the watcher stops them. */
+  /** Performs the requested runs, unless the monitor stops them. */
   public SimulationReport report(RepeatedRuns.Monitor monitor) {
     RepeatedRuns repeatedRuns = new RepeatedRuns(experiment, plan, fixedSchedule);
     RepeatedRuns.Result result = repeatedRuns.run(request.seed(), request.runs(), monitor);
     Optional<Failure> failure = Optional.empty();
     RunResult firstFailedRun = result.first().orElse(null);
+    // The report shows one run in detail: the first that failed, reduced to its essential faults,
+    // or else the very first.
     FaultSchedule faults = repeatedRuns.schedule(request.seed());
     long seed = request.seed();
     if (firstFailedRun != null) {
@@ -227,7 +238,10 @@ public final class SimulationRunner {
       command.append(" --faults ").append(String.join(",", request.faults()));
     }
     plan.mutant().ifPresent(name -> command.append(" --mutant ").append(name));
-    request.with().forEach((k, v) -> command.append(" --with ").append(k).append('=').append(v));
+    request
+        .with()
+        .forEach(
+            (name, value) -> command.append(" --with ").append(name).append('=').append(value));
     return command.toString();
   }
 
@@ -237,6 +251,7 @@ public final class SimulationRunner {
     texts.add("nodes=" + plan.nodes());
     request.where().sites().ifPresent(sites -> texts.add("sites=" + sites.replace(',', '+')));
     texts.addAll(networkNotes);
+    // Only some protocols are driven by simulated clients.
     if (experiment.metadata().others().clients()) {
       texts.add("clients=" + plan.clients());
     }
@@ -248,6 +263,8 @@ public final class SimulationRunner {
       texts.add(
           "faults="
               + plan.faults().sources().stream()
+                  // The outage of a site does not fit a simulation with only one site, so it is not
+                  // listed.
                   .filter(generator -> generator.fits(targets))
                   .map(RandomFaultGenerator::name)
                   .collect(Collectors.joining("+")));

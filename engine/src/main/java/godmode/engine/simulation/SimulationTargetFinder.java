@@ -60,6 +60,7 @@ public final class SimulationTargetFinder {
    * @throws UserError if no component or several match
    */
   public DesignParameters read() {
+    // The method of() returns the name of a candidate's component, and nodes() its number of nodes.
     Map<String, DesignParameters> candidatesByName = new LinkedHashMap<>();
     for (Design design : review.designs()) {
       for (DesignParameters candidate : candidates(design)) {
@@ -192,11 +193,18 @@ public final class SimulationTargetFinder {
       }
       // The set includes the coordinator itself.
       boolean hasSeveralParticipants = partyNames.size() > 2;
+      // A service that --on names is accepted even with fewer participants.
       if (hasSeveralParticipants || requestedName.isPresent()) {
+        // Without any participant, the list stays empty, which means that the number of nodes is
+        // unknown.
         List<String> nodes = partyNames.size() > 1 ? List.copyOf(partyNames) : List.of();
         candidates.add(
             new DesignParameters(
-                service.id(), nodes, Map.of(), Optional.empty(), Optional.empty()));
+                service.id(),
+                nodes,
+                /* with= */ Map.of(),
+                /* sites= */ Optional.empty(),
+                /* roundTrip= */ Optional.empty()));
       }
     }
     return candidates;
@@ -222,7 +230,11 @@ public final class SimulationTargetFinder {
       known(guard, Attributes.LEASE_TIME).ifPresent(lease -> settings.put("lease", millis(lease)));
       candidates.add(
           new DesignParameters(
-              guard.id(), nodeNames, settings, Optional.empty(), Optional.empty()));
+              guard.id(),
+              nodeNames,
+              settings,
+              /* sites= */ Optional.empty(),
+              /* roundTrip= */ Optional.empty()));
     }
     return candidates;
   }
@@ -247,7 +259,8 @@ public final class SimulationTargetFinder {
         protocol.equals("quorum")
             ? known(cluster, Attributes.REPLICATION_FACTOR).or(() -> members)
             : members;
-    List<String> names = count.map(n -> numbered(cluster.id(), n)).orElse(List.of());
+    List<String> names =
+        count.map(nodeCount -> numbered(cluster.id(), nodeCount)).orElse(List.of());
     ClusterMemberSites sites = ClusterMemberSites.of(review, design, cluster);
     return new DesignParameters(
         cluster.id(),

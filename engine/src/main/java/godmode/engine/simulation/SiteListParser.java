@@ -27,6 +27,7 @@ final class SiteListParser {
                 + text
                 + "'; list each site once with its number of servers: eu=2,us=2,ap=1");
       }
+      // A site without a number has one server.
       String count = equalsIndex < 0 ? "1" : entry.substring(equalsIndex + 1).strip();
       sites.put(name, QuantityParser.number("--sites " + name, count, 1, maxServersPerSite));
     }
