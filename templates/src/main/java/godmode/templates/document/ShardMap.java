@@ -17,7 +17,11 @@ final class ShardMap {
   private static final int SHARDS_SHOWN = 16;
 
   private final Review review;
+
+  /** The decisions of the design record. */
   private final DeclaredValues declared;
+
+  /** The relative path from the document to the reviewed directory, for links. */
   private final String pathToRoot;
 
   ShardMap(Review review, String pathToRoot) {
@@ -28,20 +32,24 @@ final class ShardMap {
 
   Table shares() {
     Table table = Table.of("shard or topic", "content", "replicas");
-    shardCount().ifPresent(n -> addShardRows(n, table));
+    shardCount().ifPresent(shardCount -> addShardRows(shardCount, table));
     for (MessageChannel channel : review.design().channels()) {
-      channel.fact(Attributes.PARTITIONS).value().ifPresent(n -> addTopicRow(channel, n, table));
+      channel
+          .fact(Attributes.PARTITIONS)
+          .value()
+          .ifPresent(partitionCount -> addTopicRow(channel, partitionCount, table));
     }
     return table;
   }
 
+  /** The declared number of shards; empty unless there are several. */
   private Optional<Integer> shardCount() {
     return declared
         .text("sharding.shards")
         // Matches a whole number from 1 to 999,999.
-        .filter(n -> n.matches("[1-9]\\d{0,5}"))
+        .filter(text -> text.matches("[1-9]\\d{0,5}"))
         .map(Integer::valueOf)
-        .filter(n -> n > 1);
+        .filter(count -> count > 1);
   }
 
   private void addShardRows(int shardCount, Table table) {
@@ -68,12 +76,13 @@ final class ShardMap {
   }
 
   private void addTopicRow(MessageChannel channel, int partitions, Table table) {
-    List<EvidenceLink> at = EvidenceLink.of(channel.fact(Attributes.PARTITIONS), pathToRoot);
+    List<EvidenceLink> evidenceLinks =
+        EvidenceLink.of(channel.fact(Attributes.PARTITIONS), pathToRoot);
     Optional<Integer> brokers = channel.broker().facts().get(Attributes.MEMBERS).value();
     Optional<Integer> replicationFactor =
         channel.broker().facts().get(Attributes.REPLICATION_FACTOR).value();
     table.row(
-        Cell.linked("topic " + channel.id(), at),
+        Cell.linked("topic " + channel.id(), evidenceLinks),
         ValueFormat.count(partitions, "partition"),
         replicationFactor.isPresent() && brokers.isPresent()
             ? partitions * replicationFactor.get()
@@ -92,8 +101,7 @@ final class ShardMap {
               String key = declared.text("sharding.key").orElse("the key");
               String addedShard = shardCount + " to " + (shardCount + 1) + " shards";
               // With "hash mod n", only 1 in n + 1 keys stays. With consistent hashing, only the
-              // new shard's
-              // share moves. Splitting a range moves half of one shard.
+              // new shard's share moves. Splitting a range moves half of one shard.
               switch (declared.text("sharding.strategy").orElse("")) {
                 case "hash" ->
                     table.row(

@@ -7,6 +7,7 @@ import java.util.Map;
 /**
  * The contents of the sharding document.
  *
+ * @param head the system's name and the links for the heading
  * @param decision the strategy with its key; empty while undecided
  * @param because the reason that the design record gives for it
  * @param criteria how good the key is
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param map which share of the keys or of a topic each shard holds
  * @param moves what changes with one more shard or partition
  * @param strategies the alternatives to the chosen strategy; no rows if none is chosen
+ * @param concerns the risks, accepted findings and open questions
  */
 public record ShardingDocumentModel(
     DocumentInputs.Heading head,

@@ -9,7 +9,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One line about the system as a whole: its purpose, its structure or its targets. */
+/**
+ * One line about the system as a whole: its purpose, its structure or its targets.
+ *
+ * @param name the label of the line, such as {@code Purpose}
+ */
 public record SystemContext(String name, String text) {
 
   /** The lines that have something to say. */

@@ -40,6 +40,8 @@ final class SystemTables {
       Optional<Cluster> store = design.cluster(component.id());
       Optional<RuleSubject> subject =
           store.map(RuleSubject.class::cast).or(() -> design.service(component.id()));
+      // Users are not part of the deployment. The other components are listed if the design knows
+      // them as a store or a service.
       if (component.type() != ComponentType.USER && subject.isPresent()) {
         table.row(
             Cell.linked(component.id(), EvidenceLink.of(component, pathToRoot)),
@@ -61,7 +63,7 @@ final class SystemTables {
         stores.stream()
             .collect(
                 Collectors.groupingBy(
-                    it -> List.of(ImpactWords.backup(it), methods(it), deletion(it)),
+                    store -> List.of(ImpactWords.backup(store), methods(store), deletion(store)),
                     LinkedHashMap::new,
                     Collectors.toList()));
     Table table = Table.of("store", "backup", "details", "if it is removed from the files");
@@ -118,6 +120,7 @@ final class SystemTables {
     for (DeliveryRow path : paths) {
       table.row(
           Cell.linked(path.path(), EvidenceLink.first(path.at().stream().toList(), pathToRoot)),
+          // NEITHER means neither at-least-once nor at-most-once delivery.
           path.guarantee() == Guarantee.NEITHER
               ? "can be lost and repeated"
               : path.guarantee().word(),

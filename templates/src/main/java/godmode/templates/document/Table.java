@@ -10,7 +10,9 @@ public final class Table {
   /** Wider tables cannot be read on a page. */
   private static final int COLUMNS_MAX = 5;
 
+  /** The column headings. */
   private final List<String> heads;
+
   private final List<List<Cell>> rows = new ArrayList<>();
 
   private Table(List<String> heads) {
@@ -21,19 +23,23 @@ public final class Table {
    * A cell.
    *
    * @param href what its text leads to; empty for nothing
+   * @param isCode whether the text is set as inline code
    */
   public record Cell(String text, String href, boolean isCode) {
     static Cell code(String text) {
-      return new Cell(text, "", true);
+      return new Cell(text, /* href= */ "", /* isCode= */ true);
     }
 
     static Cell of(String text) {
-      return new Cell(text, "", false);
+      return new Cell(text, /* href= */ "", /* isCode= */ false);
     }
 
     /** A text that leads to the first place it comes from. */
-    static Cell linked(String text, List<EvidenceLink> at) {
-      return new Cell(text, at.stream().findFirst().map(EvidenceLink::href).orElse(""), false);
+    static Cell linked(String text, List<EvidenceLink> sources) {
+      return new Cell(
+          text,
+          sources.stream().findFirst().map(EvidenceLink::href).orElse(""),
+          /* isCode= */ false);
     }
   }
 

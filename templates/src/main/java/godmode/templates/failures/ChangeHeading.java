@@ -21,6 +21,7 @@ public final class ChangeHeading {
   /** More stores than this are counted instead of named. */
   private static final int NAMED_MAX = 2;
 
+  /** How many files that could not be read are listed; the others are counted. */
   private static final int UNREAD_MAX = 5;
 
   private ChangeHeading() {}
@@ -32,6 +33,7 @@ public final class ChangeHeading {
     return request
         .changes()
         .map(changes -> "Since " + changes.revision())
+        // Without an earlier revision, the changes of a running system come from a Terraform plan.
         .or(() -> request.transitions().isEmpty() ? Optional.empty() : Optional.of("In the plan"))
         .map(title -> title + ": " + of(review, request));
   }
@@ -57,12 +59,15 @@ public final class ChangeHeading {
     }
     // Effects on the system as a whole are named only if no store has worse news.
     if (endangeredStores.isEmpty()
-        && changes.stream().noneMatch(it -> it.direction() == ChangeDirection.WORSE)) {
+        && changes.stream().noneMatch(change -> change.direction() == ChangeDirection.WORSE)) {
       SystemChangeRows.of(review, request).summary().ifPresent(parts::add);
     }
     parts.addAll(uncertainties);
     long unjudgedStoreCount =
-        request.transitions().unjudged().stream().map(it -> it.component()).distinct().count();
+        request.transitions().unjudged().stream()
+            .map(unjudged -> unjudged.component())
+            .distinct()
+            .count();
     if (unjudgedStoreCount > 0) {
       parts.add(
           "what applying it does to "
@@ -115,7 +120,7 @@ public final class ChangeHeading {
     List<UnreadInput> unread =
         request.changes().map(FailureChangesSinceRevision::unread).orElse(List.of());
     List<String> lines = new ArrayList<>();
-    unread.stream().limit(UNREAD_MAX).forEach(it -> lines.add(it.at() + ": " + it.why()));
+    unread.stream().limit(UNREAD_MAX).forEach(input -> lines.add(input.at() + ": " + input.why()));
     if (unread.size() > UNREAD_MAX) {
       lines.add(ValueFormat.count(unread.size() - UNREAD_MAX, "other file"));
     }
@@ -136,6 +141,7 @@ public final class ChangeHeading {
         .toList();
   }
 
+  /** Whether some store gets better or worse, as opposed to only changing. */
   private static boolean hasDirection(List<ChangeRow> changes) {
     return changes.stream().anyMatch(change -> change.direction() != ChangeDirection.NEUTRAL);
   }

@@ -76,7 +76,8 @@ public record ChangeRow(
     Change first = changes.get(0);
     Optional<Finding> finding =
         review.findings().stream()
-            .filter(it -> isAbout(it, first) && it.what().equals(first.message()))
+            .filter(
+                candidate -> isAbout(candidate, first) && candidate.what().equals(first.message()))
             .findFirst();
     return new ChangeRow(
         first.direction(),
@@ -89,7 +90,7 @@ public record ChangeRow(
         // that.
         finding.isEmpty()
             && first.isFinding()
-            && review.accepted().stream().anyMatch(it -> isAbout(it.finding(), first)));
+            && review.accepted().stream().anyMatch(accepted -> isAbout(accepted.finding(), first)));
   }
 
   private static boolean isAbout(Finding finding, Change change) {
@@ -99,7 +100,7 @@ public record ChangeRow(
 
   /** The findings that no row stands for. */
   public static List<Finding> otherFindings(List<Finding> findings) {
-    return findings.stream().filter(it -> !it.isAboutChange()).toList();
+    return findings.stream().filter(finding -> !finding.isAboutChange()).toList();
   }
 
   /** {@code worse}, {@code better} or {@code changed}. */

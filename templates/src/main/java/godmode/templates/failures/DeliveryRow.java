@@ -20,8 +20,10 @@ import java.util.stream.Collectors;
  * A report row for message paths that have the same guarantee for the same reason.
  *
  * @param path such as {@code api → emails → mailer}, with a question mark for a part not found
+ * @param guarantee how often a message is delivered, such as at least once
  * @param reason the first cause, and the facts that the judgment lacks
- * @param causes the causes of the first path
+ * @param at the first place in the files that shows the guarantee
+ * @param causes what can lose or repeat a message on the first path
  */
 public record DeliveryRow(
     String path,
@@ -40,7 +42,8 @@ public record DeliveryRow(
     return deliveries.stream()
         .collect(
             Collectors.groupingBy(
-                it -> List.of(it.path().consumer(), it.guarantee(), reason(it)),
+                delivery ->
+                    List.of(delivery.path().consumer(), delivery.guarantee(), reason(delivery)),
                 LinkedHashMap::new,
                 Collectors.toList()))
         .values()
@@ -68,13 +71,14 @@ public record DeliveryRow(
         deliveries.stream()
             .map(Delivery::path)
             .map(part)
-            .map(it -> it.isEmpty() ? "?" : SharedPhrases.component(it))
+            .map(id -> id.isEmpty() ? "?" : SharedPhrases.component(id))
             .distinct()
             .toList();
     return SharedPhrases.atMost(names, NAMES_MAX);
   }
 
   private static String reason(Delivery delivery) {
+    // This is the judgment of the whole path: producer, broker and consumer together.
     Judgment judgment = delivery.whole();
     List<String> clauses = new ArrayList<>();
     List<String> losses = judgment.losses().stream().map(DeliveryCause::when).distinct().toList();
@@ -99,7 +103,8 @@ public record DeliveryRow(
     if (delivery.guarantee() == Guarantee.UNKNOWN) {
       clauses.add("it is unknown " + judgment.unknowns().get(0).what());
     }
-    // A loss that was found holds whatever the missing parts do.
+    // A producer, broker or consumer that is not in the repository is mentioned, unless a loss was
+    // found, which holds whatever the missing parts do.
     if (!delivery.notFound().isEmpty() && losses.isEmpty()) {
       clauses.add("judged without the " + String.join(" and the ", delivery.notFound()));
     }
@@ -124,7 +129,7 @@ public record DeliveryRow(
 
   /** Its reason with the line. */
   public String citedReason() {
-    return reason + at.map(it -> " (" + it + ")").orElse("");
+    return reason + at.map(location -> " (" + location + ")").orElse("");
   }
 
   /** Each cause as a sentence. */

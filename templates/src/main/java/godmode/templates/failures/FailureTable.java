@@ -92,20 +92,24 @@ public record FailureTable(
         !complete && !deployed.stream().allMatch(StoreAnalysis::isUnattachedBucket);
     Map<Boolean, List<StoreAnalysis>> storesByIsFolded =
         deployed.stream()
-            .collect(Collectors.partitioningBy(it -> foldsBuckets && it.isUnattachedBucket()));
+            .collect(
+                Collectors.partitioningBy(store -> foldsBuckets && store.isUnattachedBucket()));
     List<StoreAnalysis> relevant = storesByIsFolded.getOrDefault(false, List.of());
     boolean leavesOutUnknown = !complete && !relevant.stream().allMatch(FailureTable::isUnknown);
     List<StoreAnalysis> stores =
-        relevant.stream().filter(it -> !leavesOutUnknown || !isUnknown(it)).toList();
+        relevant.stream().filter(store -> !leavesOutUnknown || !isUnknown(store)).toList();
     Set<String> namedComponents =
         stores.stream()
             .map(StoreAnalysis::component)
             .collect(Collectors.toCollection(HashSet::new));
     // This leaves each component once, and none that has a row in some environment.
     List<StoreAnalysis> unknown =
-        relevant.stream().filter(it -> namedComponents.add(it.component())).toList();
+        relevant.stream().filter(store -> namedComponents.add(store.component())).toList();
     List<FaultWords> columns =
-        Stream.of(Fault.values()).filter(it -> applies(it, stores)).map(FaultWords::of).toList();
+        Stream.of(Fault.values())
+            .filter(fault -> applies(fault, stores))
+            .map(FaultWords::of)
+            .toList();
     List<Environment> omitted =
         new ArrayList<>(
             allStores.stream()
@@ -123,10 +127,13 @@ public record FailureTable(
         omitted);
   }
 
-  /** The stores of each deployment that has any, without alarm topics. */
+  /**
+   * The stores of each deployment that has any. Alarm topics are left out: they only forward
+   * notifications, and no component uses them.
+   */
   public static SortedMap<Environment, List<StoreAnalysis>> byDeployment(Review review) {
     return review.failures().stream()
-        .filter(it -> !it.isAlarmTopic())
+        .filter(store -> !store.isAlarmTopic())
         .collect(
             Collectors.groupingBy(StoreAnalysis::environment, TreeMap::new, Collectors.toList()));
   }
@@ -136,7 +143,7 @@ public record FailureTable(
       Map<Environment, List<StoreAnalysis>> stores, Review review) {
     return review
         .mainDeployment()
-        .filter(it -> stores.size() > 1 && stores.containsKey(it.environment()));
+        .filter(main -> stores.size() > 1 && stores.containsKey(main.environment()));
   }
 
   private static List<Section> sections(List<StoreAnalysis> stores, List<FaultWords> columns) {
@@ -164,9 +171,10 @@ public record FailureTable(
     for (List<Environment> environments : environmentsByShapes.values()) {
       List<StoreAnalysis> sectionStores =
           byEnvironment.getOrDefault(environments.get(0), List.of());
+      // A store whose identical row is in an earlier section is only counted.
       List<StoreAnalysis> unlisted =
           sectionStores.stream()
-              .filter(it -> listedRows.add(List.of(it.component(), shape(it, columns))))
+              .filter(store -> listedRows.add(List.of(store.component(), shape(store, columns))))
               .toList();
       sections.add(
           new Section(
@@ -177,14 +185,14 @@ public record FailureTable(
 
   private static boolean isUnknown(StoreAnalysis store) {
     return store.outcomes().stream()
-        .allMatch(it -> OutcomeLabel.of(it, store.isCache()) == OutcomeLabel.UNKNOWN);
+        .allMatch(outcome -> OutcomeLabel.of(outcome, store.isCache()) == OutcomeLabel.UNKNOWN);
   }
 
   /** The stores outside of development, or all if there are no others, without alarm topics. */
   static List<StoreAnalysis> deployed(List<StoreAnalysis> allStores) {
-    List<StoreAnalysis> stores = allStores.stream().filter(it -> !it.isAlarmTopic()).toList();
+    List<StoreAnalysis> stores = allStores.stream().filter(store -> !store.isAlarmTopic()).toList();
     List<StoreAnalysis> deployed =
-        stores.stream().filter(it -> !it.environment().isForDevelopment()).toList();
+        stores.stream().filter(store -> !store.environment().isForDevelopment()).toList();
     return deployed.isEmpty() ? stores : deployed;
   }
 
@@ -193,6 +201,7 @@ public record FailureTable(
     if (environment.isForDevelopment()) {
       return 3;
     }
+    // Files that name no environment (DEFAULT) probably describe production.
     boolean isProbablyProduction =
         Environment.DEFAULT.selects(environment) || environment.baseName().contains("prod");
     return environment.isProduction() ? 0 : isProbablyProduction ? 1 : 2;
@@ -202,7 +211,7 @@ public record FailureTable(
     return stores.stream()
         .map(store -> OutcomeLabel.of(store, fault))
         // A note explains stores on one host, so they need no column of their own.
-        .anyMatch(it -> it != OutcomeLabel.NOT_APPLICABLE && it != OutcomeLabel.ONE_HOST);
+        .anyMatch(label -> label != OutcomeLabel.NOT_APPLICABLE && label != OutcomeLabel.ONE_HOST);
   }
 
   private static Shape shape(StoreAnalysis store, List<FaultWords> columns) {
@@ -216,20 +225,25 @@ public record FailureTable(
     stores.stream()
         .sorted(Comparator.comparing(StoreAnalysis::component))
         .forEach(
-            it ->
+            store ->
                 storesByShape
-                    .computeIfAbsent(shape(it, columns), unused -> new ArrayList<>())
-                    .add(it));
+                    .computeIfAbsent(shape(store, columns), unused -> new ArrayList<>())
+                    .add(store));
     return storesByShape.entrySet().stream()
-        .map(it -> new Row(it.getValue(), it.getKey().members(), it.getKey().cells()))
+        .map(
+            storesOfShape ->
+                new Row(
+                    storesOfShape.getValue(),
+                    storesOfShape.getKey().members(),
+                    storesOfShape.getKey().cells()))
         .sorted(Comparator.comparing(Row::worstFirst, Arrays::compare))
         .toList();
   }
 
-  /** Whether sections need a title: there are several, or the only one is not the default. */
+  /** Whether sections need a title, because some file names an environment. */
   public boolean namesEnvironments() {
     return sections.stream()
-        .anyMatch(it -> !it.environments().equals(List.of(Environment.DEFAULT)));
+        .anyMatch(section -> !section.environments().equals(List.of(Environment.DEFAULT)));
   }
 
   /** The labels in this table that need an explanation. */

@@ -45,7 +45,9 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
       componentsByEffects
           .computeIfAbsent(
               componentImpacts.stream()
-                  .map(it -> List.<Object>of(it.function(), it.effect(), it.certain()))
+                  .map(
+                      impact ->
+                          List.<Object>of(impact.function(), impact.effect(), impact.certain()))
                   .toList(),
               unused -> new ArrayList<>())
           .add(componentImpacts);
@@ -54,16 +56,23 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
     // by the functions that certainly stop, then by those that may stop.
     return componentsByEffects.values().stream()
         .sorted(
-            Comparator.comparing((List<List<Impact>> it) -> countStopped(it.get(0), true))
-                .thenComparing(it -> countStopped(it.get(0), false))
+            Comparator.comparing(
+                    (List<List<Impact>> rowComponents) ->
+                        countStopped(rowComponents.get(0), /* certain= */ true))
+                .thenComparing(
+                    rowComponents -> countStopped(rowComponents.get(0), /* certain= */ false))
                 .reversed()
-                .thenComparing(it -> it.get(0).get(0), WORST_FIRST))
+                .thenComparing(rowComponents -> rowComponents.get(0).get(0), WORST_FIRST))
         .map(
             components ->
                 new ImpactRow(
                     outagePhrase(
-                        components.stream().map(it -> it.get(0).component()).toList(), complete),
-                    groups(components.get(0), it -> List.of(it.effect(), it.certain())).stream()
+                        components.stream()
+                            .map(componentImpacts -> componentImpacts.get(0).component())
+                            .toList(),
+                        complete),
+                    groups(components.get(0), impact -> List.of(impact.effect(), impact.certain()))
+                        .stream()
                         .map(equalImpacts -> effect(equalImpacts, functions, complete))
                         .collect(Collectors.joining("; ")),
                     components.stream().flatMap(List::stream).toList()))
@@ -95,7 +104,8 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
       Fault fault, List<Impact> allImpacts, FunctionNames functions, boolean complete) {
     List<Impact> harmful = harmful(allImpacts, Optional.of(fault));
     String effects =
-        groups(harmful, it -> List.of(it.effect(), it.certain(), duration(it))).stream()
+        groups(harmful, impact -> List.of(impact.effect(), impact.certain(), duration(impact)))
+            .stream()
             .map(
                 equalImpacts ->
                     (effect(equalImpacts, functions, complete)
@@ -129,23 +139,30 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
     return areNamedAfterCause(impacts);
   }
 
+  /** Whether each function is just the work of the failed component, and so bears its name. */
   private static boolean areNamedAfterCause(List<Impact> impacts) {
-    return impacts.stream().allMatch(it -> it.component().equals(it.function()));
+    return impacts.stream().allMatch(impact -> impact.component().equals(impact.function()));
   }
 
   private static String path(Impact impact) {
+    // The recovery is described only for a specific fault, not for a component that is down
+    // entirely.
     String reason =
         Stream.of(impact.because(), impact.fault().isPresent() ? impact.recovery().detail() : "")
-            .filter(it -> !it.isEmpty())
+            .filter(clause -> !clause.isEmpty())
             .collect(Collectors.joining("; "));
     return impact.path().stream().map(SharedPhrases::component).collect(Collectors.joining(" → "))
         + (reason.isEmpty() ? "" : ": " + reason)
         + impact.evidence().stream().findFirst().map(at -> " (" + at + ")").orElse("");
   }
 
+  /**
+   * The impacts of a fault that users notice, the worst first. An empty fault selects those of a
+   * component that is down entirely.
+   */
   private static List<Impact> harmful(List<Impact> allImpacts, Optional<Fault> fault) {
     return allImpacts.stream()
-        .filter(it -> it.fault().equals(fault) && it.effect() != Impact.Effect.WORKS)
+        .filter(impact -> impact.fault().equals(fault) && impact.effect() != Impact.Effect.WORKS)
         .sorted(WORST_FIRST)
         .toList();
   }
@@ -159,7 +176,7 @@ public record ImpactRow(String when, String effects, List<Impact> impacts) {
 
   private static long countStopped(List<Impact> impacts, boolean certain) {
     return impacts.stream()
-        .filter(it -> it.effect() == Impact.Effect.STOPS && it.certain() == certain)
+        .filter(impact -> impact.effect() == Impact.Effect.STOPS && impact.certain() == certain)
         .count();
   }
 

@@ -66,8 +66,8 @@ public record OutcomeReasons(
   /** Leaves out the reasons that one of these risks already states. */
   public static List<OutcomeReasons> besides(List<RiskRow> risks, List<OutcomeReasons> allReasons) {
     return allReasons.stream()
-        .map(it -> it.besides(risks))
-        .filter(it -> !it.reasons.isEmpty())
+        .map(storeReasons -> storeReasons.besides(risks))
+        .filter(storeReasons -> !storeReasons.reasons.isEmpty())
         .toList();
   }
 
@@ -100,9 +100,11 @@ public record OutcomeReasons(
         reasons
             .computeIfAbsent(
                 outcome.because(),
-                it -> new Reason(new ArrayList<>(), it, outcome.evidence().stream().findFirst()))
+                because ->
+                    new Reason(new ArrayList<>(), because, outcome.evidence().stream().findFirst()))
             .faults()
             .add(FaultWords.of(outcome.fault()).name());
+        // An unknown outcome is not known to affect anything.
         affects = label == OutcomeLabel.UNKNOWN ? affects : outcome.affects();
       }
     }
@@ -117,7 +119,7 @@ public record OutcomeReasons(
     // Matches "db" as a whole name, but not in "orders-db".
     Pattern storeNamePattern = Pattern.compile("(?<![\\w-])" + Pattern.quote(store) + "(?![\\w-])");
     return reasons.stream()
-        .map(it -> it.faults + storeNamePattern.matcher(it.because).replaceAll(""))
+        .map(reason -> reason.faults + storeNamePattern.matcher(reason.because).replaceAll(""))
         .toList();
   }
 

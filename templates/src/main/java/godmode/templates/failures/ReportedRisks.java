@@ -10,10 +10,13 @@ import java.util.function.Supplier;
 /**
  * The risks of a report for people: those of the shown deployment, or with {@code --since} the new
  * ones.
+ *
+ * @param title the heading of their section
+ * @param areNew whether they are the risks that the change since that revision adds
  */
 public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew) {
   /** For a report that is not about risks. */
-  public static final ReportedRisks NONE = new ReportedRisks("", List.of(), false);
+  public static final ReportedRisks NONE = new ReportedRisks("", List.of(), /* areNew= */ false);
 
   /** How many risks a report shows without {@code --explain}. */
   private static final int SHOWN_MAX = 3;
@@ -27,13 +30,14 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew) {
   public static ReportedRisks of(
       Review review, ReportRequest request, Supplier<ShownSystem> system) {
     if (request.changes().isPresent()) {
-      return new ReportedRisks("New risks", SystemChangeRows.of(review, request).risks(), true);
+      return new ReportedRisks(
+          "New risks", SystemChangeRows.of(review, request).risks(), /* areNew= */ true);
     }
     ShownSystem shown = system.get();
     return new ReportedRisks(
         shown.titled("Greatest risks"),
         shown.risks(RiskRow.printedFindings(review, request)),
-        false);
+        /* areNew= */ false);
   }
 
   /** Returns the greatest risks without unlikely outages, or all if the report is complete. */
@@ -41,7 +45,7 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew) {
     return complete
         ? rows
         : rows.stream()
-            .filter(it -> it.risk().damage() != Risk.Damage.UNLIKELY_OUTAGE)
+            .filter(row -> row.risk().damage() != Risk.Damage.UNLIKELY_OUTAGE)
             .limit(SHOWN_MAX)
             .toList();
   }

@@ -18,13 +18,15 @@ import java.util.Optional;
 public record RiskRow(Risk risk, String where, Optional<Finding> finding) {
   /** The findings that a report prints with their fixes. */
   static List<Finding> printedFindings(Review review, ReportRequest request) {
+    // A report of only the failure analysis prints none. Other reports leave out the findings that
+    // are already known.
     return request.isFailuresOnly() ? List.of() : request.gate().newFindings(review.findings());
   }
 
   /** The row of a risk in a report that prints these findings. */
   static RiskRow of(Risk risk, String where, List<Finding> printedFindings) {
     return new RiskRow(
-        risk, where, printedFindings.stream().filter(it -> covers(it, risk)).findFirst());
+        risk, where, printedFindings.stream().filter(finding -> covers(finding, risk)).findFirst());
   }
 
   /**

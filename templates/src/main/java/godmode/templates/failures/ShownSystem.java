@@ -20,7 +20,9 @@ public record ShownSystem(SystemAnalysis analysis, boolean isOnly) {
 
   /** All its risks, the greatest first, for a report that prints these findings. */
   public List<RiskRow> risks(List<Finding> printedFindings) {
-    return analysis.risks().stream().map(it -> RiskRow.of(it, "", printedFindings)).toList();
+    return analysis.risks().stream()
+        .map(risk -> RiskRow.of(risk, /* where= */ "", printedFindings))
+        .toList();
   }
 
   /** Its message paths, the most important first. */
@@ -34,8 +36,8 @@ public record ShownSystem(SystemAnalysis analysis, boolean isOnly) {
   }
 
   /**
-   * What the outage of each component does to users, the most harmful first. Evident rows are left
-   * out unless it is complete.
+   * What the outage of each component does to users, the most harmful first. A row that only says
+   * that a service does no work while it is down is left out, unless the report is complete.
    */
   public List<ImpactRow> components(boolean complete) {
     return ImpactRow.ofComponents(analysis.impact(), FunctionNames.of(analysis), complete).stream()

@@ -70,14 +70,17 @@ public final class SummaryLines {
    * they run side by side in one environment.
    */
   private static String tally(List<StoreAnalysis> storesAndBuckets, String separator) {
+    // A cloud bucket or file share that no component is known to use does not count.
     List<StoreAnalysis> realStores =
-        storesAndBuckets.stream().filter(it -> !it.isUnattachedBucket()).toList();
+        storesAndBuckets.stream().filter(store -> !store.isUnattachedBucket()).toList();
     if (realStores.isEmpty()) {
       return "no stores other than buckets or file shares";
     }
     Map<List<Object>, Integer> countsByNameAndEnvironment = new HashMap<>();
     Map<List<Object>, List<StoreAnalysis>> variantsByStore = new HashMap<>();
     for (StoreAnalysis store : realStores) {
+      // The nth store of a name in one environment is taken for a variant of the nth in each other
+      // environment.
       int occurrence =
           countsByNameAndEnvironment.merge(
               List.of(store.component(), store.environment().base()), 1, Integer::sum);
@@ -121,7 +124,8 @@ public final class SummaryLines {
     return store
         .outcome(Fault.MEMBER)
         // A cache may lose its data, as long as it keeps working.
-        .filter(it -> store.isCache() ? it.writes() == Writes.CONTINUE : it.survives())
+        .filter(
+            outcome -> store.isCache() ? outcome.writes() == Writes.CONTINUE : outcome.survives())
         .isPresent();
   }
 
@@ -130,7 +134,10 @@ public final class SummaryLines {
     return !survives(store)
         && outcome
             // The values of Writes are ordered by harm.
-            .filter(it -> it.writes().compareTo(Writes.STOP) >= 0 || it.loss() == Loss.ALL)
+            .filter(
+                knownOutcome ->
+                    knownOutcome.writes().compareTo(Writes.STOP) >= 0
+                        || knownOutcome.loss() == Loss.ALL)
             .isPresent();
   }
 
@@ -145,6 +152,8 @@ public final class SummaryLines {
     }
     boolean allHidden =
         !review.findings().isEmpty() && request.gate().shown(review.findings()).isEmpty();
+    // The verdict is always shown if a part of this program failed (defective), or if the design
+    // record has some answers.
     return review.isDefective()
         || !review.declared().isEmpty()
         || !(review.verdict() == Verdict.OPEN_QUESTIONS
@@ -163,7 +172,7 @@ public final class SummaryLines {
   private static Optional<String> effect(List<ChangeRow> rows, ChangeDirection direction) {
     List<String> stores =
         rows.stream()
-            .filter(it -> it.direction() == direction)
+            .filter(row -> row.direction() == direction)
             .map(ChangeRow::component)
             .distinct()
             .toList();
@@ -176,12 +185,13 @@ public final class SummaryLines {
 
   /** How many findings are hidden and how to see them, as a sentence; empty if none is. */
   public static Optional<String> hidden(Review review, ReportRequest request) {
+    // Only findings of the checklist items that were requested count.
     long hiddenCount =
         request
             .gate()
             .countHidden(
                 review.findings().stream()
-                    .filter(it -> request.items().contains(it.item()))
+                    .filter(finding -> request.items().contains(finding.item()))
                     .toList());
     return hiddenCount == 0
         ? Optional.empty()

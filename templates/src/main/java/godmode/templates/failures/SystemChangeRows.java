@@ -35,7 +35,7 @@ public record SystemChangeRows(List<RiskRow> risks, List<String> losses) {
       for (Risk risk : changes.newRisks()) {
         risksByMessage.putIfAbsent(risk.message(), risk);
         environmentsByRisk
-            .computeIfAbsent(risk.message(), it -> new ArrayList<>())
+            .computeIfAbsent(risk.message(), unused -> new ArrayList<>())
             .add(changes.environment());
       }
       for (SystemChanges.Sentence sentence : changes.sentences()) {
@@ -44,7 +44,7 @@ public record SystemChangeRows(List<RiskRow> risks, List<String> losses) {
             .findFirst()
             .ifPresent(at -> locationSuffixByLoss.putIfAbsent(loss, " (" + at + ")"));
         environmentsByLoss
-            .computeIfAbsent(loss, it -> new ArrayList<>())
+            .computeIfAbsent(loss, unused -> new ArrayList<>())
             .add(changes.environment());
       }
     }
@@ -76,10 +76,12 @@ public record SystemChangeRows(List<RiskRow> risks, List<String> losses) {
     Optional<Environment> mainEnvironment =
         review.mainDeployment().map(MainDeployment::environment);
     boolean onlyDevelopment =
-        review.designs().stream().allMatch(it -> it.environment().isForDevelopment());
+        review.designs().stream().allMatch(design -> design.environment().isForDevelopment());
     return allChanges.stream()
-        .filter(it -> onlyDevelopment || !it.environment().isForDevelopment())
-        .sorted(Comparator.comparing(it -> !mainEnvironment.equals(Optional.of(it.environment()))))
+        .filter(changes -> onlyDevelopment || !changes.environment().isForDevelopment())
+        .sorted(
+            Comparator.comparing(
+                changes -> !mainEnvironment.equals(Optional.of(changes.environment()))))
         .toList();
   }
 

@@ -20,8 +20,10 @@ import java.util.stream.Collectors;
  * What applying a change does to one store, or that this could not be judged.
  *
  * @param label the severity of its finding, {@code accepted}, {@code note} or {@code not judged}
+ * @param component the id of the store
  * @param text the message, with the environments unless it is only the default one
- * @param steps the safe way; empty if the change is accepted
+ * @param steps the safe way to apply the change; empty if the change is accepted
+ * @param at the changed line
  * @param finding the finding that this row stands for, so that reports need not repeat it
  */
 public record TransitionRow(
@@ -55,7 +57,9 @@ public record TransitionRow(
       (finding.isPresent() ? rows : remarks)
           .add(
               new TransitionRow(
-                  finding.map(it -> it.severity().word()).orElse(isAccepted ? "accepted" : "note"),
+                  finding
+                      .map(reported -> reported.severity().word())
+                      .orElse(isAccepted ? "accepted" : "note"),
                   first.component(),
                   text,
                   isAccepted ? List.of() : first.steps(),
@@ -111,6 +115,7 @@ public record TransitionRow(
   /** Says why dangerous changes fail no check, and how to change that; empty if one of them can. */
   public static Optional<String> whyNoneBlocks(List<TransitionRow> rows, ReportRequest request) {
     List<Finding> findings = rows.stream().flatMap(row -> row.finding().stream()).toList();
+    // An advisory finding cannot fail a check, because the configuration has not enabled its kind.
     if (findings.isEmpty() || !findings.stream().allMatch(request.gate()::isAdvisory)) {
       return Optional.empty();
     }

@@ -22,7 +22,8 @@ public final class UnreadSummary {
 
   /** The inputs that may hide a store. */
   static List<UnreadInput> of(Review review) {
-    return review.topology().unread().stream().filter(it -> !it.isDetail()).toList();
+    // A detail, such as an unset value, cannot hide a component.
+    return review.topology().unread().stream().filter(input -> !input.isDetail()).toList();
   }
 
   /** A line for each of the commonest causes; nothing if all was read. */
@@ -39,7 +40,7 @@ public final class UnreadSummary {
     int unlistedCount = unread.size();
     for (List<UnreadInput> sameCause :
         inputsByRemedy.values().stream()
-            .sorted(Comparator.comparingInt(it -> -it.size()))
+            .sorted(Comparator.comparingInt(inputs -> -inputs.size()))
             .limit(CAUSES_MAX)
             .toList()) {
       UnreadInput first = sameCause.get(0);
