@@ -29,7 +29,7 @@ final class SystemContextQuestions {
                     .field(TOPOLOGY, "regions", "Where does " + system + " run?")
                     .of(AnswerChoices.TOPOLOGY)
                     .propose(
-                        new Proposal("single-region", "the repository names no second region")),
+                        new Proposal("single-region", "most systems run in one region")),
                 context
                     .field(AVAILABILITY, "availability", "What is its availability target?")
                     .like("99.9%"),

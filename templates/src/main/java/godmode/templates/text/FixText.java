@@ -5,6 +5,8 @@ import godmode.core.review.Finding;
 import godmode.core.review.Fix;
 import godmode.core.review.Patch;
 import godmode.core.review.Review;
+import godmode.core.review.Rules;
+import godmode.core.review.Stability;
 import godmode.templates.UntrustedTextEscaper;
 import java.util.List;
 
@@ -14,13 +16,17 @@ public final class FixText {
 
   /** How many of the findings that a report shows have an edit. */
   static void count(Review review, ReportRequest request, WrappingTextBuilder text) {
-    long count =
+    List<Finding> fixable =
         request.gate().newFindings(review.findings()).stream()
             .filter(request.fixes()::hasEdit)
-            .count();
-    if (count > 0) {
-      String findings = count == 1 ? "1 finding has" : count + " findings have";
-      text.paragraph(0, findings + " an automatic fix: run 'godmode fix'.");
+            .toList();
+    if (!fixable.isEmpty()) {
+      String subject = fixable.size() == 1 ? "1 finding has" : fixable.size() + " findings have";
+      // Without --preview, 'godmode fix' may not see the findings of rules that are not yet stable.
+      boolean needsPreview =
+          fixable.stream().anyMatch(it -> Rules.stability(it.rule()) != Stability.STABLE);
+      String command = needsPreview ? "godmode fix --preview" : "godmode fix";
+      text.paragraph(0, subject + " an automatic fix: run '" + command + "'.");
     }
   }
 

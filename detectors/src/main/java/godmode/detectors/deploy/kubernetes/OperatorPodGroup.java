@@ -256,7 +256,7 @@ record OperatorPodGroup(
       return condition.startsWith("!");
     }
     if (condition.endsWith(SEVERAL)) {
-      return values.size() > 1;
+      return condition.startsWith("!") != (values.size() > 1);
     }
     int equalsIndex = condition.indexOf('=');
     if (equalsIndex < 0) {
