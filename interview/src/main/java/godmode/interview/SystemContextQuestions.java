@@ -28,8 +28,7 @@ final class SystemContextQuestions {
                 context
                     .field(TOPOLOGY, "regions", "Where does " + system + " run?")
                     .of(AnswerChoices.TOPOLOGY)
-                    .propose(
-                        new Proposal("single-region", "most systems run in one region")),
+                    .propose(new Proposal("single-region", "most systems run in one region")),
                 context
                     .field(AVAILABILITY, "availability", "What is its availability target?")
                     .like("99.9%"),

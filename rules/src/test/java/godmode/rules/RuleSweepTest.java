@@ -50,7 +50,12 @@ class RuleSweepTest {
     try (Stream<Path> files = Files.walk(SOURCES)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
         int limit = Files.readString(file).contains("@AutoService(Rule.class)") ? 120 : 300;
-        assertThat(Files.readAllLines(file).size()).as(file.toString()).isLessThanOrEqualTo(limit);
+        // Comments do not count, so that the limit never keeps a reason from being written down.
+        long lines =
+            Files.readAllLines(file).stream()
+                .filter(line -> !line.matches(" *(//|/?\\*).*"))
+                .count();
+        assertThat(lines).as(file.toString()).isLessThanOrEqualTo(limit);
         swept++;
       }
     }

@@ -162,6 +162,36 @@ public record Pattern(
     return selectedBy(TECHNOLOGY, technologies);
   }
 
+  /** The released name of {@link #withAliases}. */
+  public Pattern called(String... newAliases) {
+    return withAliases(newAliases);
+  }
+
+  /** The released name of {@link #withFiles}. */
+  public Pattern in(Flavour flavour, String... files) {
+    return withFiles(flavour, files);
+  }
+
+  /** The released name of {@link #withMechanism}. */
+  public Pattern without(String mechanism, String consequence) {
+    return withMechanism(mechanism, consequence);
+  }
+
+  /** The released name of {@link #selectedBy}. */
+  public Pattern after(String path, String... values) {
+    return selectedBy(path, values);
+  }
+
+  /** The released name of {@link #selectedByWord}. */
+  public Pattern afterWord(String path, String... words) {
+    return selectedByWord(path, words);
+  }
+
+  /** The released name of {@link #selectedByTechnology}. */
+  public Pattern running(String... technologies) {
+    return selectedByTechnology(technologies);
+  }
+
   private Pattern selectedBy(String path, boolean matchesWord, String... values) {
     List<Decision> extendedDecisions = new ArrayList<>(decisions);
     for (String value : values) {

@@ -135,7 +135,8 @@ final class KubernetesTrapsTest {
             "a.yaml:64 scaled, said=fewest-members=1 DEFAULT]",
             "a.yaml:28 keda, attribute=members, why=ScaledObject k decides how many run]",
             "a.yaml:69 keda, said=fewest-members=0 DEFAULT]",
-            "a.yaml:42 off, attribute=members, why=replicas is 0: it is off until it is scaled up]",
+            "a.yaml:42 off, attribute=members, why=replicas is 0: it is off until it is scaled up,"
+                + " cause=SCALED_TO_ZERO]",
             "a.yaml:54 text, said=members=2 STATED]");
   }
 

@@ -152,7 +152,7 @@ class WorkloadComponentsTest {
             "a.yaml:14 AttributeSeen[component=web, said=fewest-members=1 DEFAULT]",
             "a.yaml:19 ComponentSeen[name=off, type=.empty, technology=.empty, presence=DEPLOYED]",
             "a.yaml:21 AttributeUnread[component=off, attribute=members, why=replicas is 0: it is"
-                + " off until it is scaled up]",
+                + " off until it is scaled up, cause=SCALED_TO_ZERO]",
             "a.yaml:31 ComponentSeen[name=agent, type=.empty, technology=.empty,"
                 + " presence=DEPLOYED]",
             "a.yaml:31 AttributeUnread[component=agent, attribute=members, why=a DaemonSet runs one"
