@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One line of a counterexample: a step, or the same step of several nodes one after the other.
+ * One line of a counterexample (a sequence of events that violates a guarantee): a step, or the
+ * same step of several nodes one after the other.
  *
- * @param number of its first step, from 1
+ * @param number the number of its first step, from 1
  * @param steps identical except for the actor; one or more
  */
 public record CounterexampleLine(int number, List<Step> steps) {

@@ -43,12 +43,17 @@ public final class ContainerView {
 
   private final Topology topology;
   private final TopologyGraph graph;
+
+  /** The groups of closely connected components; empty if the system fits one diagram. */
   private final List<GraphPartitioner.Part> parts;
+
+  /** The index in {@code parts} of each component's part, by component id. */
   private final Map<String, Integer> partIndexById = new LinkedHashMap<>();
 
   private ContainerView(Topology topology) {
     this.topology = topology;
     this.graph = drawn(TopologyGraph.of(topology));
+    // LARGE is the number of boxes above which one diagram becomes hard to read.
     boolean fitsOneDiagram =
         graph.boxes().size() <= TopologyGraph.LARGE && graph.arrows().size() <= ARROWS_MAX;
     this.parts = fitsOneDiagram ? List.of() : GraphPartitioner.of(graph);
@@ -71,6 +76,7 @@ public final class ContainerView {
             .collect(Collectors.toSet());
     List<Arrow> foregroundArrows =
         fullGraph.arrows().stream()
+            // Background arrows are those that most components have, such as the one to a registry.
             .filter(arrow -> !arrow.background())
             .filter(
                 arrow ->
@@ -79,6 +85,7 @@ public final class ContainerView {
             .toList();
     Set<String> idsWithWork =
         ends(foregroundArrows.stream().filter(ContainerView::isWork).toList());
+    // A large diagram omits a start order if both ends already have an arrow that shows real work.
     List<Arrow> arrows =
         foregroundArrows.stream()
             .filter(
@@ -105,7 +112,10 @@ public final class ContainerView {
     return ends;
   }
 
-  /** Whether it shows what a component does for another one. */
+  /**
+   * Whether an arrow shows what one component does for another, unlike a mere start order ({@code
+   * DEPENDENCY}) or the access of a human user.
+   */
   private static boolean isWork(Arrow arrow) {
     return arrow.connections().stream()
         .anyMatch(c -> c.kind() != ConnectionKind.DEPENDENCY && c.kind() != ConnectionKind.USER);
@@ -118,14 +128,18 @@ public final class ContainerView {
   private static Arrow inMessageDirection(Arrow arrow) {
     return arrow.connections().stream().allMatch(c -> c.kind() == ConnectionKind.CONSUME)
         ? new Arrow(
-            /* source= */ arrow.target(), /* target= */ arrow.source(), arrow.connections(), false)
+            /* source= */ arrow.target(),
+            /* target= */ arrow.source(),
+            arrow.connections(),
+            /* background= */ false)
         : arrow;
   }
 
   /**
-   * A picture.
+   * A Mermaid diagram of the system or of one of its parts.
    *
    * @param title what it shows; empty for the whole system
+   * @param diagram the Mermaid source text
    * @param hasNodes whether there is something to see
    * @param isAsynchronous whether it has arrows that nobody waits for
    */
@@ -138,12 +152,14 @@ public final class ContainerView {
   /** The pictures, the one of the whole system first. */
   public static List<Diagram> of(Topology topology) {
     ContainerView view = new ContainerView(topology);
+    // A single part would only repeat the diagram of the whole system.
     if (view.parts.size() < 2) {
       return List.of(view.whole());
     }
     List<Diagram> pictures = new ArrayList<>();
     pictures.add(view.overview());
     for (int i = 0; i < view.parts.size(); i++) {
+      // The overview already shows a part with one component in full.
       if (view.parts.get(i).ids().size() > 1) {
         pictures.add(view.focus(i));
       }
@@ -159,7 +175,7 @@ public final class ContainerView {
           arrow.source(), arrow.target(), line(arrow), DiagramLabels.flow(arrow.connections()));
     }
     chart.colour();
-    return new Diagram("", chart);
+    return new Diagram(/* title= */ "", chart);
   }
 
   private void node(Flowchart chart, Box box) {
@@ -206,6 +222,7 @@ public final class ContainerView {
     for (Arrow arrow : graph.arrows()) {
       String from = overviewKey(arrow.source());
       String to = overviewKey(arrow.target());
+      // An end without a key is not drawn, and arrows within a part belong to that part's diagram.
       if (!from.isEmpty() && !to.isEmpty() && !from.equals(to)) {
         arrowsByEnds.computeIfAbsent(List.of(from, to), k -> new LinkedHashSet<>()).add(arrow);
       }
@@ -213,7 +230,7 @@ public final class ContainerView {
     arrowsByEnds.forEach(
         (ends, arrows) -> chart.edge(ends.get(0), ends.get(1), line(arrows), count(arrows)));
     chart.colour();
-    return new Diagram("", chart);
+    return new Diagram(/* title= */ "", chart);
   }
 
   private NodeShape shape(String id) {
@@ -229,8 +246,8 @@ public final class ContainerView {
   }
 
   /** One part in full, plus the components of other parts that it connects to, grouped by part. */
-  private Diagram focus(int index) {
-    GraphPartitioner.Part part = parts.get(index);
+  private Diagram focus(int focusedPartIndex) {
+    GraphPartitioner.Part part = parts.get(focusedPartIndex);
     Flowchart chart = new Flowchart("LR");
     chart.open(part.title());
     graph.boxes().stream()
@@ -239,15 +256,16 @@ public final class ContainerView {
     chart.close();
     Map<String, List<String>> neighborsByPart = new TreeMap<>();
     for (Arrow arrow : graph.arrows()) {
-      addNeighbor(neighborsByPart, index, arrow.source(), arrow.target());
-      addNeighbor(neighborsByPart, index, arrow.target(), arrow.source());
+      addNeighbor(neighborsByPart, focusedPartIndex, arrow.source(), arrow.target());
+      addNeighbor(neighborsByPart, focusedPartIndex, arrow.target(), arrow.source());
     }
     neighborsByPart.forEach(
         (key, names) -> chart.node(key, NodeShape.ROUND, List.of(title(key), namesOrCount(names))));
     Map<List<String>, Set<Arrow>> arrowsByEnds = new LinkedHashMap<>();
     for (Arrow arrow : graph.arrows()) {
-      String from = nodeKey(index, arrow.source());
-      String to = nodeKey(index, arrow.target());
+      String from = nodeKey(focusedPartIndex, arrow.source());
+      String to = nodeKey(focusedPartIndex, arrow.target());
+      // Arrows between two neighbors are left out, because the diagram is about this part.
       if (chart.has(from) && chart.has(to) && touches(part, arrow)) {
         arrowsByEnds.computeIfAbsent(List.of(from, to), k -> new LinkedHashSet<>()).add(arrow);
       }
@@ -268,15 +286,26 @@ public final class ContainerView {
     return part.ids().contains(arrow.source()) || part.ids().contains(arrow.target());
   }
 
-  private String nodeKey(int index, String id) {
-    return parts.get(index).ids().contains(id) ? id : overviewKey(id);
+  /**
+   * Returns the key of a component's node in the diagram of one part: its id inside the part, and
+   * otherwise the key of its own part or user; empty if it is not drawn.
+   */
+  private String nodeKey(int focusedPartIndex, String id) {
+    return parts.get(focusedPartIndex).ids().contains(id) ? id : overviewKey(id);
   }
 
+  /**
+   * Records the other end of an arrow as a neighbor, if the arrow leaves the focused part for
+   * something that is drawn.
+   */
   private void addNeighbor(
-      Map<String, List<String>> neighborsByPart, int index, String ownId, String otherId) {
-    String key = nodeKey(index, otherId);
-    if (parts.get(index).ids().contains(ownId)
-        && !parts.get(index).ids().contains(otherId)
+      Map<String, List<String>> neighborsByPart,
+      int focusedPartIndex,
+      String ownId,
+      String otherId) {
+    String key = nodeKey(focusedPartIndex, otherId);
+    if (parts.get(focusedPartIndex).ids().contains(ownId)
+        && !parts.get(focusedPartIndex).ids().contains(otherId)
         && !key.isEmpty()) {
       List<String> names = neighborsByPart.computeIfAbsent(key, k -> new ArrayList<>());
       if (!names.contains(otherId)) {
@@ -286,6 +315,7 @@ public final class ContainerView {
   }
 
   private String title(String key) {
+    // The node of a user is not a part, and shows only the user's name.
     return key.startsWith(PART_KEY_PREFIX)
         ? parts.get(Integer.parseInt(key.substring(PART_KEY_PREFIX.length()))).title()
         : "";

@@ -22,10 +22,14 @@ final class DiagramLabels {
 
   private DiagramLabels() {}
 
-  /** The lines of a container: its name, what it is, and what it keeps to itself. */
+  /**
+   * Returns the lines of a component's box: its name, its type, its topics, and the stores that
+   * only it uses ({@code box.owned()}).
+   */
   static List<String> container(Box box, Topology topology) {
     Component component = box.component();
     String kind = component.type().word();
+    // A human user has no technology, replicas or stores to show.
     if (component.type() == ComponentType.USER) {
       return List.of(component.id());
     }
@@ -77,7 +81,10 @@ final class DiagramLabels {
         .collect(Collectors.joining(", "));
   }
 
-  /** A dependency only means that one of the two starts later. */
+  /**
+   * Returns the label of a kind. {@code DEPENDENCY} only means that the source starts after the
+   * target.
+   */
   private static String word(ConnectionKind kind) {
     return kind == ConnectionKind.DEPENDENCY ? "starts after" : kind.word();
   }

@@ -23,7 +23,12 @@ final class Flowchart {
   private static final int MAX_BREAK_COLUMN = 24;
 
   private final StringBuilder mermaid = new StringBuilder();
+
+  /**
+   * The generated Mermaid ids, such as {@code n1}, by the key under which callers refer to a node.
+   */
   private final Map<String, String> nodeIdsByKey = new LinkedHashMap<>();
+
   private final List<Integer> synchronousArrowIndexes = new ArrayList<>();
   private final List<Integer> asynchronousArrowIndexes = new ArrayList<>();
   private int subgraphDepth;
@@ -42,6 +47,7 @@ final class Flowchart {
     /** Replication. */
     COPIES("==>");
 
+    /** Mermaid's syntax for the arrow. */
     private final String arrow;
 
     Line(String arrow) {
@@ -119,7 +125,10 @@ final class Flowchart {
     return !asynchronousArrowIndexes.isEmpty();
   }
 
-  /** An arrow between two nodes that were drawn; its text may be empty. */
+  /**
+   * Draws an arrow between the nodes with the keys {@code from} and {@code to}; its text may be
+   * empty.
+   */
   void edge(String from, String to, Line line, String text) {
     if (arrowCount == ARROWS_MAX) {
       omittedArrowCount++;
@@ -133,6 +142,7 @@ final class Flowchart {
           .append("\"|");
     }
     mermaid.append(' ').append(nodeIdsByKey.get(to)).append('\n');
+    // Only these two kinds of arrow get a color, which Mermaid assigns by the arrow's index.
     if (line == Line.WAITS) {
       synchronousArrowIndexes.add(arrowCount);
     } else if (line == Line.GOES_ON) {
@@ -147,7 +157,7 @@ final class Flowchart {
    */
   void colour() {
     if (omittedArrowCount > 0) {
-      node("", NodeShape.ROUND, List.of(omittedArrowCount + " more connections"));
+      node(/* key= */ "", NodeShape.ROUND, List.of(omittedArrowCount + " more connections"));
     }
     style(synchronousArrowIndexes, "#1f6feb");
     style(asynchronousArrowIndexes, "#d9730d");

@@ -45,9 +45,15 @@ public final class FunctionDiagram {
   /** Up to this many boxes beyond the limit are drawn, because the note about them is a box too. */
   private static final int SPARE_NODES = 2;
 
+  /**
+   * An arrow between two components, which are given by their ids.
+   *
+   * @param line the style, which tells a synchronous call from a message
+   * @param certain false if only an address in the settings suggests the connection
+   */
   private record Arrow(String from, String to, Flowchart.Line line, boolean certain) {
     Arrow(String from, String to, Flowchart.Line line) {
-      this(from, to, line, true);
+      this(from, to, line, /* certain= */ true);
     }
   }
 
@@ -68,7 +74,8 @@ public final class FunctionDiagram {
   /**
    * A diagram, and what its legend has to explain.
    *
-   * @param mermaid empty if no two components are connected
+   * @param mermaid the source text; empty if no two components are connected
+   * @param hasMessages whether an arrow stands for messages instead of a synchronous call
    * @param hasDoubts whether an arrow rests only on an address
    */
   public record Picture(String mermaid, boolean hasMessages, boolean hasDoubts) {
@@ -99,6 +106,7 @@ public final class FunctionDiagram {
     List<String> candidates =
         components.stream().filter(it -> !ownersByComponent.containsKey(it)).toList();
     // An outage of a store is what readers look for first, so services make room for stores.
+    // A limit of 0 asks for no diagram at all, so it gets no spare boxes.
     Set<String> keptComponents =
         candidates.stream()
             .sorted(Comparator.comparing(it -> !type(it).keepsState()))
@@ -122,6 +130,8 @@ public final class FunctionDiagram {
     if (hasArrow(USERS, arrows)) {
       chart.node(USERS, NodeShape.ROUND, List.of("users"));
     }
+    // A box is worth drawing if it has an arrow, contains a store, or is needed according to the
+    // user.
     List<String> drawn =
         candidates.stream()
             .filter(
@@ -138,7 +148,9 @@ public final class FunctionDiagram {
       String ownedLabel =
           ownedComponents.isEmpty()
               ? ""
-              : "+ " + SharedPhrases.some(ownedComponents.stream().map(displayNames).toList(), 1);
+              : "+ "
+                  + SharedPhrases.some(
+                      ownedComponents.stream().map(displayNames).toList(), /* shown= */ 1);
       chart.node(
           id,
           NodeShape.of(type(id)),
@@ -150,7 +162,9 @@ public final class FunctionDiagram {
     }
     if (candidates.size() > drawn.size()) {
       chart.node(
-          "", NodeShape.ROUND, List.of(candidates.size() - drawn.size() + " more, not drawn"));
+          /* key= */ "",
+          NodeShape.ROUND,
+          List.of(candidates.size() - drawn.size() + " more, not drawn"));
     }
     arrows.forEach(it -> chart.edge(it.from(), it.to(), it.line(), it.certain() ? "" : "?"));
     return new Picture(
@@ -210,6 +224,8 @@ public final class FunctionDiagram {
         MessagePath.allOf(design).stream().flatMap(FunctionDiagram::arrowsOfMessagePath).toList();
     Set<Set<String>> pairsWithMessage =
         messages.stream().map(FunctionDiagram::ends).collect(Collectors.toSet());
+    // A message path replaces a connection between the same two components, unless the connection
+    // is a direct read or write of a store. The same holds for the confirmed calls below.
     Stream<Arrow> connections =
         components.stream()
             .flatMap(it -> graph.edgesFrom(it).stream())
@@ -233,6 +249,7 @@ public final class FunctionDiagram {
                 arrowsByPair.merge(
                     List.of(arrow.from(), arrow.to()),
                     arrow,
+                    // Of two arrows between the same components, a certain one wins.
                     (earlier, later) -> earlier.certain() ? earlier : later));
     List<Arrow> arrows =
         arrowsByPair.values().stream()
@@ -264,10 +281,15 @@ public final class FunctionDiagram {
         && functions.stream()
             .noneMatch(
                 function ->
-                    (arrow.from().equals(USERS) || function.need(arrow.from()).isPresent())
+                    /* Every function has users. */ (arrow.from().equals(USERS)
+                            || function.need(arrow.from()).isPresent())
                         && function.need(arrow.to()).isPresent());
   }
 
+  /**
+   * Whether the user answered that a function does not need the component {@code denied}, while it
+   * does need {@code needed}.
+   */
   private static boolean denies(FunctionBehavior function, String denied, String needed) {
     return function.function().answers().denies(denied) && function.need(needed).isPresent();
   }
@@ -298,6 +320,8 @@ public final class FunctionDiagram {
     List<Arrow> arrows = new ArrayList<>();
     for (FunctionBehavior function : functions) {
       for (ComponentNeed need : function.needs()) {
+        // The step before this one on the way to the target; null if the function starts at the
+        // target.
         Step caller = need.step().previous();
         String target = need.component();
         // Queued work and brokers are drawn from the message paths, and proxied stores through
@@ -305,6 +329,7 @@ public final class FunctionDiagram {
         if (caller != null
             && need.step().type() != EdgeType.QUEUED
             && type(target) != ComponentType.BROKER
+            // The user has answered what an outage of the target does to this function.
             && function.function().answers().outcome(target).isPresent()
             && proxies.before(caller.component(), target).isEmpty()
             && (isConnected(caller.component(), target) || isUsedBySoleService(function, target))) {
@@ -315,6 +340,10 @@ public final class FunctionDiagram {
     return arrows.stream();
   }
 
+  /**
+   * Whether the files show that the source uses the target while it runs; a mere start order does
+   * not count.
+   */
   private boolean isConnected(String source, String target) {
     return graph.edgesFrom(source).stream()
         .anyMatch(it -> it.target().equals(target) && it.type() != EdgeType.STARTUP);
@@ -328,6 +357,7 @@ public final class FunctionDiagram {
     return (type(target).keepsState() || type(target) == ComponentType.EXTERNAL_SERVICE)
         && graph.edges().stream().noneMatch(it -> it.target().equals(target))
         && function.needs().stream()
+                // A gateway through which the request only passes is not a possible caller.
                 .filter(it -> !it.step().isPassed() && type(it.component()).answersRequests())
                 .count()
             == 1;
@@ -341,6 +371,8 @@ public final class FunctionDiagram {
     List<Arrow> arrows = new ArrayList<>();
     for (FunctionBehavior function : functions) {
       for (SystemFunction.Start start : function.function().starts()) {
+        // Users start only requests, not jobs or listeners, and the files must show how they reach
+        // the handler.
         if (start.by() == SystemFunction.Cause.REQUEST && start.access().isShown()) {
           String from = USERS;
           for (String next :
@@ -355,6 +387,8 @@ public final class FunctionDiagram {
   }
 
   private static Stream<Arrow> arrowsOfMessagePath(MessagePath path) {
+    // The owner of a handler is only presumed if another container may be the one that runs its
+    // code.
     boolean knowsSender = path.sends().stream().anyMatch(it -> !it.hasPresumedOwner());
     boolean knowsReceiver = path.receiver().filter(it -> !it.hasPresumedOwner()).isPresent();
     return path.broker().stream()
@@ -363,6 +397,7 @@ public final class FunctionDiagram {
                 Stream.of(
                     new Arrow(path.producer(), broker.id(), Flowchart.Line.GOES_ON, knowsSender),
                     new Arrow(broker.id(), path.consumer(), Flowchart.Line.GOES_ON, knowsReceiver)))
+        // The producer or consumer is empty if it was not found in the repository.
         .filter(it -> !it.from().isEmpty() && !it.to().isEmpty());
   }
 
@@ -375,6 +410,9 @@ public final class FunctionDiagram {
     if (edge.type() == EdgeType.STARTUP || (!targetsStore && isMessage(edge))) {
       return Optional.empty();
     }
+    // The edge points from a consumer to its queue, but the messages flow the other way. The target
+    // is that queue if it stores data, or if the edge was derived from the kind of connection
+    // (consuming) alone.
     // The edge points from a consumer to its queue, but the messages flow the other way.
     if (edge.type() == EdgeType.QUEUED
         && (targetsStore || edge.basis() == Wiring.Basis.CONNECTION)) {
@@ -393,8 +431,10 @@ public final class FunctionDiagram {
             edge.source(),
             edge.target(),
             isMessage ? Flowchart.Line.GOES_ON : Flowchart.Line.WAITS,
-            // The arrow is uncertain only if an address is the sole evidence that a service is
-            // called.
+            // The arrow is uncertain only if an address is the sole evidence (type UNKNOWN) that a
+            // service is called.
+            // The address of a store or of its proxy is evidence enough, and so is checking tokens
+            // against an issuer (basis TOKENS).
             targetsStore
                 || !proxies.storesOf(edge.target()).isEmpty()
                 || edge.type() != EdgeType.UNKNOWN
@@ -406,6 +446,10 @@ public final class FunctionDiagram {
         .anyMatch(it -> it.target().equals(edge.target()) && it.kind() == ConnectionKind.PUBLISH);
   }
 
+  /**
+   * Whether an edge stands for messages that its source sends to its target through a broker. An
+   * edge on which the source waits is a direct call, even if the two exchange messages as well.
+   */
   private boolean isMessage(Edge edge) {
     return edge.type() != EdgeType.WAITS
         && MessagePath.allOf(design).stream()

@@ -46,7 +46,10 @@ final class GraphPartitioner {
     }
   }
 
-  /** The parts, the largest first; users and what only observes are in none. */
+  /**
+   * Returns the parts, the largest first. Users, and components that have only connections which
+   * most others have too (such as monitoring), are in none.
+   */
   static List<Part> of(TopologyGraph graph) {
     return new GraphPartitioner(graph).partition();
   }
@@ -64,11 +67,11 @@ final class GraphPartitioner {
         .map(Box::id)
         .filter(neighborsById::containsKey)
         .forEach(id -> parts.add(new TreeSet<>(Set.of(id))));
-    Optional<int[]> pair = closestPair(parts);
-    while (pair.isPresent()) {
-      Set<String> absorbedPart = parts.remove(pair.get()[1]);
-      parts.get(pair.get()[0]).addAll(absorbedPart);
-      pair = closestPair(parts);
+    Optional<int[]> indexesToMerge = closestPair(parts);
+    while (indexesToMerge.isPresent()) {
+      Set<String> absorbedPart = parts.remove(indexesToMerge.get()[1]);
+      parts.get(indexesToMerge.get()[0]).addAll(absorbedPart);
+      indexesToMerge = closestPair(parts);
     }
     return parts.stream()
         .map(part -> new Part(centre(part), List.copyOf(part)))
@@ -89,6 +92,7 @@ final class GraphPartitioner {
       parts.get(i).forEach(id -> partIndexById.put(id, partIndex));
     }
     int partCount = parts.size();
+    // The number of connected pairs of components between any two parts, by their indexes.
     int[][] linkCounts = new int[partCount][partCount];
     partIndexById.forEach(
         (id, partIndex) ->

@@ -31,6 +31,7 @@ public final class SequenceDiagram {
 
   private String draw(Counterexample counterexample) {
     List<CounterexampleLine> steps = CounterexampleLine.of(counterexample);
+    // A long execution shows its first and last steps only.
     int headCount = steps.size() <= STEPS_MAX ? steps.size() : STEPS_MAX / 2;
     // One row is reserved for the note about the omitted steps.
     int tailCount = steps.size() <= STEPS_MAX ? 0 : STEPS_MAX - 1 - headCount;
@@ -43,8 +44,11 @@ public final class SequenceDiagram {
                 "participant "
                     + id
                     + " as "
-                    + (name.isBlank() ? "-" : UntrustedTextEscaper.mermaid(name))));
+                    + /* Mermaid needs a label for every participant. */ (name.isBlank()
+                        ? "-"
+                        : UntrustedTextEscaper.mermaid(name))));
     for (int i = 0; i < shownSteps.size(); i++) {
+      // The omitted steps lie between the head and the tail.
       if (i == headCount) {
         int omittedCount = steps.size() - shownSteps.size();
         line("Note over " + allParticipantsRange() + ": " + omittedCount + " steps more");
@@ -73,7 +77,7 @@ public final class SequenceDiagram {
   private void message(CounterexampleLine line) {
     Step step = line.first();
     String actor = participantIdsByName.get(step.actor());
-    String words =
+    String label =
         line.number()
             + ". "
             + step.action()
@@ -87,9 +91,9 @@ public final class SequenceDiagram {
               + (line.isFault() ? "-x" : "->>")
               + participantIdsByName.get(step.target())
               + ": "
-              + escapeAndWrap(words));
+              + escapeAndWrap(label));
     } else {
-      line("Note over " + actor + ": " + escapeAndWrap((line.isFault() ? "⚡ " : "") + words));
+      line("Note over " + actor + ": " + escapeAndWrap((line.isFault() ? "⚡ " : "") + label));
     }
   }
 

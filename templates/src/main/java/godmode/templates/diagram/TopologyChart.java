@@ -21,6 +21,9 @@ public final class TopologyChart {
   /** Above this many components they are drawn in groups. */
   private static final int GROUPED_FROM = 12;
 
+  /**
+   * From this many arrows with the same target and label, a large diagram draws one arrow for all.
+   */
   private static final int MIN_ARROWS_TO_FOLD = 4;
 
   /** Mermaid's default limit on the length of a diagram. */
@@ -40,42 +43,42 @@ public final class TopologyChart {
 
   private static String drawAllComponents(Topology topology) {
     StringBuilder mermaid = new StringBuilder("flowchart LR\n");
-    Map<String, String> ids = new LinkedHashMap<>();
+    Map<String, String> nodeIdsByComponent = new LinkedHashMap<>();
     for (Component component : topology.components()) {
-      ids.put(component.id(), "n" + (ids.size() + 1));
+      nodeIdsByComponent.put(component.id(), "n" + (nodeIdsByComponent.size() + 1));
     }
-    boolean isLarge = ids.size() > GROUPED_FROM;
+    boolean isLarge = nodeIdsByComponent.size() > GROUPED_FROM;
     if (isLarge) {
-      groups(topology.components(), ids, mermaid);
+      groups(topology.components(), nodeIdsByComponent, mermaid);
     } else {
-      nodes(topology.components(), ids, mermaid);
+      nodes(topology.components(), nodeIdsByComponent, mermaid);
     }
-    edges(topology.connections(), ids, isLarge, mermaid);
+    edges(topology.connections(), nodeIdsByComponent, isLarge, mermaid);
     return mermaid.toString();
   }
 
   private static void nodes(
-      List<Component> components, Map<String, String> ids, StringBuilder mermaid) {
+      List<Component> components, Map<String, String> nodeIdsByComponent, StringBuilder mermaid) {
     components.forEach(
         component ->
             mermaid
                 .append("  ")
-                .append(ids.get(component.id()))
+                .append(nodeIdsByComponent.get(component.id()))
                 .append(node(component))
                 .append('\n'));
   }
 
   private static void groups(
-      List<Component> components, Map<String, String> ids, StringBuilder mermaid) {
+      List<Component> components, Map<String, String> nodeIdsByComponent, StringBuilder mermaid) {
     int groupCount = 0;
-    for (ComponentGroup role : ComponentGroup.values()) {
+    for (ComponentGroup group : ComponentGroup.values()) {
       List<Component> groupMembers =
-          components.stream().filter(c -> ComponentGroup.of(c.type()) == role).toList();
+          components.stream().filter(c -> ComponentGroup.of(c.type()) == group).toList();
       if (!groupMembers.isEmpty()) {
         groupCount++;
         mermaid.append("  subgraph g").append(groupCount);
-        mermaid.append("[\"").append(role.title()).append("\"]\n");
-        nodes(groupMembers, ids, mermaid);
+        mermaid.append("[\"").append(group.title()).append("\"]\n");
+        nodes(groupMembers, nodeIdsByComponent, mermaid);
         mermaid.append("  end\n");
       }
     }
@@ -84,15 +87,17 @@ public final class TopologyChart {
   /** In a large diagram, a connection that many components share is one arrow from all of them. */
   private static void edges(
       List<Connection> connections,
-      Map<String, String> ids,
+      Map<String, String> nodeIdsByComponent,
       boolean isLarge,
       StringBuilder mermaid) {
     Map<String, List<Connection>> connectionsByTargetAndLabel = new LinkedHashMap<>();
     for (Connection connection : connections) {
-      if (ids.containsKey(connection.source()) && ids.containsKey(connection.target())) {
+      // A connection may name an end that is not among the components, and so has no node.
+      if (nodeIdsByComponent.containsKey(connection.source())
+          && nodeIdsByComponent.containsKey(connection.target())) {
         connectionsByTargetAndLabel
             .computeIfAbsent(
-                ids.getOrDefault(connection.target(), "") + label(connection),
+                nodeIdsByComponent.getOrDefault(connection.target(), "") + label(connection),
                 key -> new ArrayList<>())
             .add(connection);
       }
@@ -103,20 +108,27 @@ public final class TopologyChart {
         foldedCount++;
         String summaryNode =
             "m" + foldedCount + "([\"" + similarConnections.size() + " components\"])";
-        edge(summaryNode, similarConnections.get(0), ids, mermaid);
+        edge(summaryNode, similarConnections.get(0), nodeIdsByComponent, mermaid);
       } else {
         similarConnections.forEach(
             connection ->
-                edge(ids.getOrDefault(connection.source(), ""), connection, ids, mermaid));
+                edge(
+                    nodeIdsByComponent.getOrDefault(connection.source(), ""),
+                    connection,
+                    nodeIdsByComponent,
+                    mermaid));
       }
     }
   }
 
   private static void edge(
-      String source, Connection connection, Map<String, String> ids, StringBuilder mermaid) {
-    mermaid.append("  ").append(source).append(' ').append(arrow(connection));
+      String sourceNodeId,
+      Connection connection,
+      Map<String, String> nodeIdsByComponent,
+      StringBuilder mermaid) {
+    mermaid.append("  ").append(sourceNodeId).append(' ').append(arrow(connection));
     mermaid.append("|\"").append(label(connection)).append("\"| ");
-    mermaid.append(ids.get(connection.target())).append('\n');
+    mermaid.append(nodeIdsByComponent.get(connection.target())).append('\n');
   }
 
   private static String node(Component component) {

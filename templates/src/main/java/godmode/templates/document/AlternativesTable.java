@@ -30,11 +30,13 @@ final class AlternativesTable {
   static Table of(String topic, Map<String, String> chosen) {
     List<List<String>> rows =
         lines(topic).stream()
+            // In a Markdown table, this line separates the header from the rows.
             .filter(line -> !line.startsWith("|---"))
             .map(AlternativesTable::cells)
             .toList();
     // The first row is the header.
     List<String> firstCells = rows.stream().skip(1).map(row -> row.get(0)).toList();
+    // For each row, the names of the components or data that use its alternative.
     Map<Integer, String> choosersByRow = new LinkedHashMap<>();
     chosen.forEach(
         (chooser, choice) ->
@@ -56,6 +58,7 @@ final class AlternativesTable {
   }
 
   private static List<String> cells(String line) {
+    // The line begins and ends with "|".
     return Arrays.stream(line.substring(1, line.length() - 1).split("\\|", -1))
         .map(String::strip)
         .toList();

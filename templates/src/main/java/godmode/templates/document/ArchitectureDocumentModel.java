@@ -13,15 +13,24 @@ import java.util.List;
  * The data that the architecture document prints: the details behind the CAP analysis, for the same
  * deployment. The template escapes all text.
  *
+ * @param head the heading that all documents share
  * @param hasPage whether the CAP analysis is written too
+ * @param deployment the summary line of the described deployment
  * @param about the descriptions of the system's context
  * @param picture the diagram of all components; for a large system, the diagram of its parts
  * @param parts a diagram for each part of a large system; empty otherwise
+ * @param components the table of all components
  * @param needs the requirements, with their status
+ * @param risks the risks of the deployment, in the order of their rank
  * @param concerns the findings that no risk or requirement covers, and the open questions
  * @param oneHost the effect of losing the Compose host; may be empty
+ * @param failures the failure modes, in groups of components
  * @param otherPlans the failure plans of components that are in none of the failure groups
  * @param settings the settings that planned stores need
+ * @param backups the table of how the stores are backed up
+ * @param messages the table of how messages are delivered
+ * @param decisions the table of the decisions in the design record
+ * @param experiments the fault experiments that test the design
  * @param others the deployments that the document does not describe
  * @param omitted the names of the stores that hold no application data
  * @param unread how many places could not be analyzed
@@ -73,6 +82,7 @@ public record ArchitectureDocumentModel(
         inputs.concerns(
             deploymentReview,
             finding ->
+                // A finding that a requirement or a risk already reports is not listed again.
                 !RequirementRow.repeats(requirements, finding)
                     && risks.stream().noneMatch(risk -> risk.tells(finding))),
         failures.oneHost(),
@@ -84,6 +94,7 @@ public record ArchitectureDocumentModel(
         DecisionRows.of(deploymentReview, pathToRoot),
         ExperimentTables.of(inputs),
         fullReview.designs().stream()
+            // Each deployment has its own environment, so this leaves out the described one.
             .filter(otherDesign -> !otherDesign.environment().equals(design.environment()))
             .map(otherDesign -> DeploymentLine.of(fullReview, otherDesign, design))
             .toList(),

@@ -37,6 +37,8 @@ final class CallerFallbackRows {
     String behavior =
         switch (review.declared().text(path).orElse("")) {
           case "fail" -> "fail with an error";
+          // Serving old data contradicts a decision to read the latest write, so the text names the
+          // exception.
           case "stale" ->
               needsLatest(component)
                   ? "answer reads with the last known data and its age, as an exception to reading the latest write"
@@ -74,11 +76,13 @@ final class CallerFallbackRows {
     boolean targetIsBroker = isBroker(component);
     List<DependencyLink> links =
         context.links().stream()
+            // A USER link comes from a person, not from a calling component.
             .filter(link -> link.target().equals(component) && link.kind() != ConnectionKind.USER)
             .filter(link -> link.kind() != ConnectionKind.CONSUME)
             // Links from one store to another are not calls of the application.
             .filter(link -> servesUsers(link.source()) && context.cluster(link.source()).isEmpty())
             .toList();
+    // A DEPENDENCY link does not show whether a broker's client sends or receives.
     boolean areLinkKindsKnown =
         links.stream().noneMatch(link -> link.kind() == ConnectionKind.DEPENDENCY);
     List<String> callers = links.stream().map(DependencyLink::source).distinct().sorted().toList();

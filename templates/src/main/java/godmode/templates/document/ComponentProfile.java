@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * A component's description in a document: what it is, who uses it, and what is planned for its
  * failure.
  *
+ * @param name the id of the component
  * @param what its product and size
  * @param at a link to its definition
  * @param addressed the clients whose settings or code hold the address of this store
@@ -74,8 +75,8 @@ public record ComponentProfile(
         store.id(),
         String.join(", ", descriptionParts),
         EvidenceLink.first(usage.definition().stream().toList(), pathToRoot),
-        clients(usage, true, pathToRoot),
-        clients(usage, false, pathToRoot),
+        clients(usage, /* withAddress= */ true, pathToRoot),
+        clients(usage, /* withAddress= */ false, pathToRoot),
         String.join(" ", sentences),
         plan(review, store.id()),
         planAt(review.declared(), store.id(), pathToRoot));
@@ -100,6 +101,10 @@ public record ComponentProfile(
         : Optional.of(opening + SharedPhrases.some(names, NAMES_SHOWN) + ".");
   }
 
+  /**
+   * Returns either the clients that hold the store's address or those that only refer to its
+   * product, each with the place that shows it.
+   */
   private static List<Client> clients(
       StoreProductAndUsers store, boolean withAddress, String pathToRoot) {
     List<Client> clients = new ArrayList<>();
@@ -124,6 +129,7 @@ public record ComponentProfile(
       return "";
     }
     String whenDownPath = DesignRecordKey.of("dependencies.*.when-down", id);
+    // A value that the program proposed and the user merely accepted is not the user's plan.
     Optional<String> callerBehavior =
         Optional.of(whenDownPath)
             .filter(

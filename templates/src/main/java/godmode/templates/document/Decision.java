@@ -60,6 +60,7 @@ public record Decision(
    * An alternative.
    *
    * @param consequence what it means here
+   * @param taken whether it is the chosen option
    */
   public record Option(String name, String consequence, boolean taken) {}
 

@@ -34,6 +34,10 @@ final class DecisionPhrases {
     return sentence(String.join("; ", parts));
   }
 
+  /**
+   * Describes how many nodes, zones or regions may fail at the same time, such as "2 zones at the
+   * same time".
+   */
   String survival() {
     return text("survives.failures")
         .map(
@@ -77,8 +81,8 @@ final class DecisionPhrases {
         .ifPresent(parts::add);
     text(path + ".replication.mode")
         .map(
-            mode ->
-                mode.equals("synchronous")
+            replicationMode ->
+                replicationMode.equals("synchronous")
                     ? "a write is acknowledged after a replica has it"
                     : "a write is acknowledged before replicas have it")
         .ifPresent(parts::add);

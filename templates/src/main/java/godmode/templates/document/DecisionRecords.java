@@ -14,7 +14,11 @@ final class DecisionRecords {
 
   private DecisionRecords() {}
 
-  /** The page of a decision, written or not. */
+  /**
+   * The page of a decision, whether or not its file exists.
+   *
+   * @param path the path of the file, relative to the reviewed directory
+   */
   record Page(String path, Decision decision) {
     /**
      * The page as a document.
@@ -29,8 +33,9 @@ final class DecisionRecords {
     }
   }
 
-  static List<Page> of(Review review, String folder) {
-    String decisionsFolder = Documents.place(folder) + FOLDER;
+  static List<Page> of(Review review, String documentsFolder) {
+    String decisionsFolder = Documents.place(documentsFolder) + FOLDER;
+    // The links of a page climb one level for each folder in its path.
     String pathToRoot = "../".repeat((int) decisionsFolder.chars().filter(c -> c == '/').count());
     List<Page> pages = new ArrayList<>();
     for (Decision decision : Decisions.of(review, pathToRoot)) {

@@ -22,6 +22,7 @@ final class DecisionRows {
 
   private static final int STORES_SHOWN = 6;
 
+  /** The fields under {@code data.NAME} in the design record that a row about data reports. */
   private static final List<String> DATA_FIELDS =
       List.of("partition", "reads", "survives", "rpo", "disposable");
 
@@ -41,6 +42,8 @@ final class DecisionRows {
     DataClass.of(review).forEach(decisions::addDataRow);
     review.design().operations().forEach(decisions::addOperationRow);
     Decisions.of(review, pathToRoot).stream()
+        // The table lists only what people decided themselves, neither proposals nor proposals
+        // accepted without a reason. Decisions about data already have their more detailed rows.
         // Decisions about data already have their more detailed rows.
         .filter(it -> it.isMade() && !it.isUntouched() && !Decisions.isAboutData(it))
         .forEach(
@@ -53,10 +56,12 @@ final class DecisionRows {
     return decisions.table;
   }
 
+  /** Adds the row of a class of data, which is a named group of stores with the same guarantees. */
   private void addDataRow(DataClass data) {
     String path = DesignRecordKey.of("data.*.", data.name());
     List<String> parts = new ArrayList<>();
     GuaranteePhrases phrases = new GuaranteePhrases(data.guarantee());
+    // cap() is CP or AP. It is empty for a single copy, which a partition cannot split.
     boolean hasPartitionDecision = data.cap().isPresent() && declared.has(path + "partition");
     if (hasPartitionDecision) {
       parts.add(phrases.choice() + ": " + phrases.partitioned());
@@ -94,6 +99,7 @@ final class DecisionRows {
         .filter("true"::equals)
         .ifPresent(it -> parts.add("all data may be lost"));
     String name =
+        // Data that no store holds yet is shown under its own name.
         data.stores().isEmpty() ? data.name() : SharedPhrases.some(data.stores(), STORES_SHOWN);
     addRow(name, parts, data.because(), DATA_FIELDS.stream().map(it -> path + it).toList());
   }
@@ -133,12 +139,19 @@ final class DecisionRows {
         List.of(path + "ignore", path + "same-as"));
   }
 
+  /**
+   * Adds a row, unless it has no content or only repeats a proposal.
+   *
+   * @param parts the phrases that describe the decision
+   * @param paths the keys in the design record from which the phrases come
+   */
   private void addRow(String subject, List<String> parts, String reason, List<String> paths) {
     List<String> declaredPaths = paths.stream().filter(declared::has).toList();
     List<DecisionOrigin> origins =
         declaredPaths.stream().map(it -> DecisionOrigin.of(declared, it)).distinct().toList();
-    boolean isUntouched = origins.equals(List.of(DecisionOrigin.PROPOSAL)) && reason.isEmpty();
-    if (parts.isEmpty() || isUntouched) {
+    boolean isOnlyAcceptedProposal =
+        origins.equals(List.of(DecisionOrigin.PROPOSAL)) && reason.isEmpty();
+    if (parts.isEmpty() || isOnlyAcceptedProposal) {
       return;
     }
     List<SourceLocation> places =

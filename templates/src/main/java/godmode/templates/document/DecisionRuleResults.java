@@ -29,7 +29,10 @@ final class DecisionRuleResults {
     this.review = review;
   }
 
-  /** Whether a source is the name of a rule that judged something here. */
+  /**
+   * Whether one of the sources that a decision cites (a paper, a page or a rule) is the name of a
+   * rule that has a result here.
+   */
   boolean isRule(String source) {
     return review.ruleResults().stream().anyMatch(result -> result.rule().equals(source));
   }
@@ -54,6 +57,10 @@ final class DecisionRuleResults {
     return rowsOfSubjects.isEmpty() ? rows(it -> sources.contains(it.rule())) : rowsOfSubjects;
   }
 
+  /**
+   * Whether a result concerns one of the subjects, directly or through the component to which its
+   * own subject, such as a lock, belongs.
+   */
   private static boolean isAbout(RuleResult result, List<String> subjects) {
     return subjects.contains(result.subject().id())
         || subjects.contains(result.subject().component());
