@@ -12,24 +12,29 @@ final class DeclaredValueRows {
   private final DeclaredValues declared;
   private final String pathToRoot;
 
+  /**
+   * Creates the builder.
+   *
+   * @param pathToRoot the path from the document to the reviewed directory, with which links begin
+   */
   DeclaredValueRows(Review review, String pathToRoot) {
     this.declared = review.declared();
     this.pathToRoot = pathToRoot;
   }
 
-  private void addRowIfDeclared(Table table, String name, String path) {
+  private void addRowIfDeclared(Table table, String rowLabel, String recordPath) {
     declared
-        .at(path)
+        .at(recordPath)
         .filter(value -> !value.text().isBlank())
         .ifPresent(
             value ->
                 table.row(
                     Cell.linked(
-                        name,
+                        rowLabel,
                         EvidenceLink.first(
                             EvidenceLink.places(List.of(value.origin())), pathToRoot)),
                     value.text(),
-                    DecisionOrigin.of(declared, path).words()));
+                    DecisionOrigin.of(declared, recordPath).words()));
   }
 
   /** What happens before, during and after a partition. */
@@ -56,8 +61,8 @@ final class DeclaredValueRows {
   /** The experiments that are planned. */
   Table experiments() {
     Table table = Table.of("experiment", "duration", "observe", "expected result", "command");
-    for (String key : declared.keys("experiments")) {
-      String path = "experiments." + key + ".";
+    for (String experimentKey : declared.keys("experiments")) {
+      String path = "experiments." + experimentKey + ".";
       List<String> nameParts = new ArrayList<>();
       declared.text(path + "name").ifPresent(nameParts::add);
       declared.text(path + "target").map(target -> "(" + target + ")").ifPresent(nameParts::add);

@@ -19,10 +19,16 @@ import java.util.List;
 public record DeploymentLine(String name, String files, String size, long ownFindings) {
   private static final int FILES_SHOWN = 3;
 
+  /**
+   * Summarizes the deployment {@code design}.
+   *
+   * @param describedDesign the one deployment that the document describes in detail
+   */
   static DeploymentLine of(Review review, Design design, Design describedDesign) {
     List<String> files =
         review.topology().deployment(design.environment()).map(Deployment::files).orElse(List.of());
     long serviceCount =
+        // The users are drawn among the services, but nobody deploys them.
         design.services().stream().filter(it -> it.type() != ComponentType.USER).count();
     return new DeploymentLine(
         design.environment().name(),
@@ -36,6 +42,9 @@ public record DeploymentLine(String name, String files, String size, long ownFin
             .count());
   }
 
+  /**
+   * Whether the finding occurs in the environment of this deployment, or in one that contains it.
+   */
   private static boolean isIn(Finding finding, Design design) {
     return finding.environments().stream().anyMatch(it -> it.selects(design.environment()));
   }

@@ -83,7 +83,9 @@ public record Document(String path, String text) {
               word + ".ftl", templateModel(new DocumentInputs(review, this, pathToRoot, written)));
       return new Document(
           path,
-          existing.map(old -> UserEditedRegions.carry(old, renderedText)).orElse(renderedText));
+          existing
+              .map(oldText -> UserEditedRegions.carry(oldText, renderedText))
+              .orElse(renderedText));
     }
 
     private Object templateModel(DocumentInputs inputs) {

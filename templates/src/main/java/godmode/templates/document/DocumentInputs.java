@@ -68,7 +68,10 @@ record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document
   /**
    * What threatens the system, and what is not decided.
    *
+   * @param risks the listed findings, grouped by rule
    * @param further how many findings are not listed
+   * @param accepted the findings that the project has decided to live with
+   * @param open the questions that the design record does not answer yet
    */
   public record Concerns(
       List<RiskRows.Risk> risks,

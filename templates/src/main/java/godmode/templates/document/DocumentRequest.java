@@ -16,6 +16,7 @@ import java.util.Set;
 public record DocumentRequest(
     String folder, List<ReviewSection> parts, Set<OptionalDocument> extras, boolean whole) {
   public DocumentRequest {
+    // Sections that only report, such as --topology, do not ask for any document.
     parts = parts.stream().filter(ReviewSection::isDesigned).toList();
     extras = Set.copyOf(extras);
   }

@@ -45,8 +45,8 @@ public final class Documents {
   }
 
   /**
-   * Returns the documents that a check expects to be up to date: those whose part was named, and
-   * those that exist. If none exists, it expects the default documents.
+   * Returns the documents that a check expects to be up to date: those of the requested sections,
+   * and those that exist. If none exists, it expects the default documents.
    */
   public static List<Document> committed(
       Review review, DocumentRequest request, Function<String, Optional<String>> existingText) {
@@ -60,6 +60,8 @@ public final class Documents {
     boolean hasOlderScript =
         existingText.apply(chaosPathPrefix + ".sh").filter(DocumentFormat::isOlder).isPresent();
     return of(review, hasAnyDocument ? request.maintaining() : request, existingText).stream()
+        // Manifests that an older script does not have on disk are therefore not reported as
+        // missing.
         .filter(
             document ->
                 !(hasOlderScript && document.path().startsWith(chaosPathPrefix + "/"))
@@ -86,6 +88,7 @@ public final class Documents {
       Optional<String> text = existingText.apply(page.path());
       // A mere recommendation gets no new record, but an existing record is kept up to date.
       if (text.isPresent()
+          // isMade: people took the decision, as opposed to this program recommending it.
           || (request.wants(OptionalDocument.DECISIONS) && page.decision().isMade())) {
         documents.add(page.render(text));
       }

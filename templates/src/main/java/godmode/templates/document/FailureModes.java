@@ -44,8 +44,10 @@ public final class FailureModes {
   /**
    * Why stores have an outcome.
    *
-   * @param stores empty if it holds for the whole group
-   * @param at empty if it holds for several stores
+   * @param stores the names of the stores to which it applies; empty if it holds for the whole
+   *     group
+   * @param text the reason, as one or more clauses
+   * @param at a link to the setting behind it; empty if it holds for several stores
    */
   public record Reason(String stores, String text, List<EvidenceLink> at) {}
 
@@ -74,6 +76,8 @@ public final class FailureModes {
    */
   private static boolean isCovered(ReviewedStore store) {
     return !store.analysis().isAlarmTopic()
+        // The owners of a store are other stores that keep their own state in it, as Kafka does in
+        // ZooKeeper.
         && (store.holdsApplicationData() || !store.design().ownersOf(store.cluster()).isEmpty());
   }
 
@@ -100,6 +104,7 @@ public final class FailureModes {
   List<ComponentProfile> otherPlans() {
     Set<String> describedIds = covered().map(ReviewedStore::id).collect(Collectors.toSet());
     return review.topology().components().stream()
+        // USER stands for the people who use the system, who have no failure plan.
         .filter(it -> it.type() != ComponentType.USER && !describedIds.contains(it.id()))
         .map(it -> ComponentProfile.ofPlan(review, it.id(), pathToRoot))
         .filter(it -> !it.plan().isEmpty())
@@ -107,8 +112,9 @@ public final class FailureModes {
   }
 
   /**
-   * Returns the position of a store in the document: 0 if it can lose data, 1 for other bad
-   * outcomes, 2 for none, 3 for a cache, and 4 if nothing is known.
+   * Returns the position of a store in the document: 0 if it can lose data, 1 if a failure stops
+   * writes or lets them conflict, 2 if no failure does harm, 3 for a cache, and 4 if nothing is
+   * known.
    */
   private static int rank(ReviewedStore store) {
     if (isUnknown(store)) {
@@ -166,6 +172,7 @@ public final class FailureModes {
    * the size of a store, which its profile gives.
    */
   private List<Reason> reasons(List<ReviewedStore> groupStores, Effect effect) {
+    // For each clause of a reason: the outcome that has it, by the id of the store.
     Map<String, Map<String, FailureOutcome>> outcomesByClause = new LinkedHashMap<>();
     for (ReviewedStore store : groupStores) {
       for (FaultDescription fault : store.scenarios()) {
@@ -178,14 +185,17 @@ public final class FailureModes {
         }
       }
     }
+    // Clauses that hold for the same stores are joined into one reason.
     Map<Set<String>, Reason> reasonsByStores = new LinkedHashMap<>();
     outcomesByClause.forEach(
-        (clause, outcomes) -> {
-          List<String> storeIds = List.copyOf(outcomes.keySet());
+        (clause, outcomesByStoreId) -> {
+          List<String> storeIds = List.copyOf(outcomesByStoreId.keySet());
           List<SourceLocation> evidence =
-              storeIds.size() == 1 ? outcomes.values().iterator().next().evidence() : List.of();
+              storeIds.size() == 1
+                  ? outcomesByStoreId.values().iterator().next().evidence()
+                  : List.of();
           reasonsByStores.merge(
-              outcomes.keySet(),
+              outcomesByStoreId.keySet(),
               new Reason(
                   storeIds.size() == groupStores.size()
                       ? ""

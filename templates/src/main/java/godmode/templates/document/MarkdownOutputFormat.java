@@ -32,6 +32,9 @@ final class MarkdownOutputFormat extends CommonMarkupOutputFormat<MarkdownOutput
     return UntrustedTextEscaper.markdown(text);
   }
 
+  /**
+   * Returns false, so that FreeMarker's old escaping built-ins such as {@code ?html} still apply.
+   */
   @Override
   public boolean isLegacyBuiltInBypassed(String builtIn) {
     return false;

@@ -75,8 +75,15 @@ public final class MarkdownReport implements ReportWriter {
     private final StringBuilder out = new StringBuilder();
     private final Review review;
     private final ReportRequest request;
+
+    /**
+     * What the change under review does to the outcome of failures, one row for each consequence.
+     */
     private final List<ChangeRow> changes;
+
+    /** Tells new findings from those in the baseline, and decides which of them block the merge. */
     private final MergeGate gate;
+
     private final List<Finding> newFindings;
     private final List<Finding> knownFindings;
     private final List<AcceptedFinding> acceptedFindings;
@@ -84,7 +91,10 @@ public final class MarkdownReport implements ReportWriter {
     /** The system whose failures are described; empty unless the request asks for that section. */
     private final Optional<ShownSystem> system;
 
+    /** The greatest risks of the system or, when revisions are compared, its new risks. */
     private final ReportedRisks risks;
+
+    /** The rules for which a counterexample has been written already. */
     private final Set<String> rulesWithCounterexample = new HashSet<>();
 
     Comment(Review review, ReportRequest request) {
@@ -95,16 +105,21 @@ public final class MarkdownReport implements ReportWriter {
       List<ChecklistItem> items = request.items();
       List<Finding> requestedFindings =
           review.findings().stream()
+              // A finding that compares two revisions is always shown, whichever sections were
+              // requested.
               .filter(finding -> items.contains(finding.item()) || finding.isAboutChange())
               .toList();
       this.newFindings = gate.newFindings(requestedFindings);
       this.knownFindings = gate.known(requestedFindings);
       this.acceptedFindings =
-          review.accepted().stream().filter(a -> items.contains(a.finding().item())).toList();
+          review.accepted().stream()
+              .filter(accepted -> items.contains(accepted.finding().item()))
+              .toList();
       this.system =
           request.asksFor(ReviewSection.FAILURES)
               ? Optional.of(ShownSystem.of(review))
               : Optional.empty();
+      // Risks concern the system as a whole, so a report on one topic, such as locks, has none.
       this.risks =
           request.isWhole() || request.asksFor(ReviewSection.VALIDATE) || system.isPresent()
               ? ReportedRisks.of(
@@ -123,7 +138,7 @@ public final class MarkdownReport implements ReportWriter {
         writeRisks();
         writeOtherRisks();
         writeImpact(system.get());
-        writeFailures(FailureTable.of(review.failures(), true));
+        writeFailures(FailureTable.of(review.failures(), /* complete= */ true));
         writeDeliveries(system.get());
       }
       if (request.isFailuresOnly()) {
@@ -144,6 +159,7 @@ public final class MarkdownReport implements ReportWriter {
 
     /** The result of this change, not the verdict on the whole repository. */
     private String heading() {
+      // Defective: a part of this program failed, so findings may be missing.
       if (review.isDefective()) {
         return "internal error, no result";
       }
@@ -151,12 +167,15 @@ public final class MarkdownReport implements ReportWriter {
           newFindings.isEmpty()
               ? "no new findings" + risks.caveat()
               : ValueFormat.count(newFindings.size(), "new finding");
+      // The change leads the heading if there is more to say than that nothing gets worse.
       if (ChangeHeading.hasNews(review, request)) {
         return ChangeHeading.of(review, request) + (newFindings.isEmpty() ? "" : "; " + findings);
       }
+      // A failure analysis lists no findings, so its heading tallies the stores that were checked.
       return request.isFailuresOnly() ? SummaryLines.established(review) : findings;
     }
 
+    /** Writes what applying the change does to the stores that are running, with the safe steps. */
     private void writeTransitions() {
       List<TransitionRow> rows = TransitionRow.of(review, request);
       if (rows.isEmpty()) {
@@ -179,6 +198,7 @@ public final class MarkdownReport implements ReportWriter {
       if (rows.size() > DETAILS_MAX) {
         line("- and " + (rows.size() - DETAILS_MAX) + " more");
       }
+      // Only a row that stands for a finding can be accepted.
       if (rows.stream().anyMatch(row -> row.finding().isPresent())) {
         line("");
         line(
@@ -207,6 +227,7 @@ public final class MarkdownReport implements ReportWriter {
       if (changes.size() > ROWS_MAX) {
         line("- and " + (changes.size() - ROWS_MAX) + " more");
       }
+      // Only a row that stands for a finding can be accepted.
       if (changes.stream().anyMatch(change -> change.finding().isPresent())) {
         line("");
         line("To accept a change, add `" + ChangeRow.ACCEPTANCE + "` to its line.");
@@ -230,7 +251,7 @@ public final class MarkdownReport implements ReportWriter {
     }
 
     private void writeRisks() {
-      List<RiskRow> shown = risks.shown(false);
+      List<RiskRow> shown = risks.shown(/* complete= */ false);
       if (shown.isEmpty()) {
         return;
       }
@@ -251,7 +272,7 @@ public final class MarkdownReport implements ReportWriter {
     }
 
     private void writeOtherRisks() {
-      List<RiskRow> shown = risks.shown(false);
+      List<RiskRow> shown = risks.shown(/* complete= */ false);
       List<RiskRow> others = risks.rows().stream().filter(it -> !shown.contains(it)).toList();
       writeCollapsedTable(
           ValueFormat.count(others.size(), "more risk"),
@@ -263,7 +284,9 @@ public final class MarkdownReport implements ReportWriter {
 
     private void writeImpact(ShownSystem shown) {
       List<List<String>> rows =
-          Stream.concat(shown.faults(false).stream(), shown.components(false).stream())
+          Stream.concat(
+                  shown.faults(/* complete= */ false).stream(),
+                  shown.components(/* complete= */ false).stream())
               .map(it -> List.of(it.when(), it.effects()))
               .toList();
       if (!rows.isEmpty()) {
@@ -293,11 +316,12 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
+    /** Writes which changed files could not be read, and the notes on the comparison. */
     private void writeCaveats() {
-      List<String> unread = ChangeHeading.unread(request);
-      if (!unread.isEmpty()) {
+      List<String> unreadFileLines = ChangeHeading.unread(request);
+      if (!unreadFileLines.isEmpty()) {
         line("");
-        unread.forEach(it -> line("- **not checked:** " + markdown(it)));
+        unreadFileLines.forEach(it -> line("- **not checked:** " + markdown(it)));
       }
       for (String note : ChangeHeading.notes(request)) {
         line("");
@@ -307,12 +331,15 @@ public final class MarkdownReport implements ReportWriter {
 
     private void writeFailures(FailureTable table) {
       for (FailureTable.Section section : table.sections()) {
+        // A section holds the stores of some environments; it needs no title if there is only the
+        // default one.
         if (table.namesEnvironments()) {
           line("");
           line(
               "**In "
                   + markdown(section.title())
                   + "**"
+                  // Stores that have the same row in an earlier section are only counted.
                   + (section.repeated() == 0
                       ? ""
                       : " (" + ValueFormat.count(section.repeated(), "store") + " as above)"));
@@ -334,7 +361,7 @@ public final class MarkdownReport implements ReportWriter {
       writeCollapsedTable(
           "Reasons",
           List.of("store", "fault", "reason"),
-          OutcomeReasons.of(table, true).stream()
+          OutcomeReasons.of(table, /* complete= */ true).stream()
               .flatMap(store -> store.reasons().stream().map(it -> cells(store, it)))
               .toList());
     }
@@ -395,6 +422,7 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
+    /** The findings of a group that are printed, in one subgroup for each component. */
     private static List<FindingGroup> listed(FindingGroup group) {
       return FindingGroup.byComponent(group.findings()).stream()
           .limit(SIMILAR_FINDINGS_MAX)
@@ -416,10 +444,10 @@ public final class MarkdownReport implements ReportWriter {
               + html(first.rule())
               + "</code>");
       writeRuleLine(first, ValueFormat.count(similarFindings.size(), "subject"));
-      for (FindingGroup component : listed(group)) {
-        Finding finding = component.first();
+      for (FindingGroup componentFindings : listed(group)) {
+        Finding finding = componentFindings.first();
         // another bullet than below, or both lists become one with gaps between its items
-        line("* " + markdown(finding.what() + component.repetition()) + places(finding));
+        line("* " + markdown(finding.what() + componentFindings.repetition()) + places(finding));
       }
       line("");
       line("- why: " + markdown(first.because()));
@@ -546,7 +574,7 @@ public final class MarkdownReport implements ReportWriter {
           ValueFormat.count(knownFindings.size(), "known finding"),
           List.of("severity", "rule", "subject"),
           knownFindings.stream()
-              .map(f -> List.of(f.severity().word(), f.rule(), f.subject()))
+              .map(finding -> List.of(finding.severity().word(), finding.rule(), finding.subject()))
               .toList());
     }
 

@@ -23,7 +23,7 @@ final class OpenQuestionRows {
   }
 
   /**
-   * One point.
+   * One open question.
    *
    * @param path where the design record holds the answer
    */
@@ -77,6 +77,7 @@ final class OpenQuestionRows {
 
   /** Whether the decision at a path belongs to the checklist items of this document. */
   private boolean isAbout(String path) {
+    // A document that covers all items also takes the paths that no item below claims.
     return items.size() == ChecklistItem.values().length
         || (items.contains(ChecklistItem.CAP_TRADE_OFF)
             && (path.startsWith("data.") || path.startsWith("operations.")))

@@ -63,6 +63,7 @@ public record PartitionPlanModel(
     Table table = Table.of("data", "during a partition", "conflicts");
     for (DataClass data : DataClass.of(review)) {
       GuaranteePhrases phrases = new GuaranteePhrases(data.guarantee());
+      // A class of data with a single copy cannot be partitioned, and has no such phrase.
       if (!phrases.partitioned().isEmpty()) {
         table.row(Cell.of(data.name()), phrases.partitioned(), phrases.conflicts());
       }
@@ -102,6 +103,7 @@ public record PartitionPlanModel(
     }
     Table table = Table.of("guarantee", "checked with");
     for (PassedModelCheck check : review.modelChecks()) {
+      // A check is incomplete if it hit a limit before it had tried every order of events.
       if (check.complete()
           && !idsWithFindings.contains(check.subject())
           && !idsWithFindings.contains(check.component())) {

@@ -8,8 +8,10 @@ import java.util.List;
  * A risk with its whole fix.
  *
  * @param message a sentence without its full stop
- * @param steps what a running system needs, in order
- * @param alternatives further sentences; may be empty
+ * @param at links to the lines that cause the risk
+ * @param action the recommended change
+ * @param steps how to apply the change to a running system, in order
+ * @param alternatives sentences about other solutions; may be empty
  */
 public record RankedRisk(
     String message, List<EvidenceLink> at, String action, List<String> steps, String alternatives) {

@@ -10,10 +10,12 @@ import java.util.stream.IntStream;
 /**
  * A row in the table of requirements.
  *
+ * @param status the word that says whether the requirement is met
  * @param gap whether the requirement is not met
  * @param need what the design record requires
  * @param source how the requirement got into the design record, with a link to it
  * @param have what the system provides
+ * @param at links to the lines that show what the system provides
  * @param change what would close the gap
  */
 public record RequirementLine(
@@ -30,6 +32,8 @@ public record RequirementLine(
    * instead of repeating the fix.
    */
   static RequirementLine of(RequirementRow row, List<Risk> risks, String pathToRoot) {
+    // A row merges requirements that differ only in their subject; the first stands for all. Its
+    // promise is the value that the design record demands.
     List<SourceLocation> promiseLocations = EvidenceLink.places(row.first().promise().origins());
     return new RequirementLine(
         row.first().status().word(),
@@ -45,11 +49,16 @@ public record RequirementLine(
             .orElse(row.change()));
   }
 
+  /** Whether the fix of a risk also closes the gap of the row, for all components in the row. */
   private static boolean hasChange(Risk risk, RequirementRow row) {
     return risk.components().containsAll(row.subjects())
         && row.first().change().filter(change -> isSame(change, risk.fix())).isPresent();
   }
 
+  /**
+   * Whether two fixes have the same wording, or set the same values. A fix that is more than a
+   * change of values lists no changes, so two empty lists prove nothing.
+   */
   private static boolean isSame(Fix first, Fix second) {
     return first.action().equals(second.action())
         || (!first.changes().isEmpty() && first.changes().equals(second.changes()));

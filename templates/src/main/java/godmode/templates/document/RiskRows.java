@@ -40,11 +40,19 @@ final class RiskRows {
   /**
    * Findings of one rule.
    *
-   * @param what each as a sentence without its period
+   * @param what their messages, each as a sentence without its period
+   * @param at links to the lines that cause them
    */
   public record Risk(String severity, String what, String fix, List<EvidenceLink> at) {}
 
-  /** A finding that people chose to live with. */
+  /**
+   * A finding that people chose to live with.
+   *
+   * @param what the message of the finding
+   * @param because the reason that they gave
+   * @param owner who answers for it, and until when if the acceptance expires
+   * @param at a link to the acceptance
+   */
   public record Accepted(String what, String because, String owner, List<EvidenceLink> at) {}
 
   private List<FindingGroup> groups() {

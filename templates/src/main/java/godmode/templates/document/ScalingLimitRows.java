@@ -19,8 +19,11 @@ final class ScalingLimitRows {
   private ScalingLimitRows() {}
 
   static Table table(Review review, String pathToRoot) {
+    // Stores with the same product, current state and first step share a row.
     Map<List<String>, List<Cluster>> storesByCells = new LinkedHashMap<>();
     for (Cluster store : review.design().clusters()) {
+      // Larger servers and read replicas are advice for stores that answer queries, not for brokers
+      // or caches.
       if (store.type() == ComponentType.DATABASE || store.type() == ComponentType.SEARCH) {
         storesByCells
             .computeIfAbsent(

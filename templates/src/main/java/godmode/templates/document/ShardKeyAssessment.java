@@ -42,10 +42,12 @@ final class ShardKeyAssessment {
         "load.largest-key-share",
         largestShareConsequence(key.get()));
     addCriterion(table, "new values", "sharding.key-order", orderConsequence(key.get()));
+    // Operations are the application's named reads and writes; any of them may lack the shard key.
     if (!review.design().operations().isEmpty()) {
       table.row(
           Cell.of("queries"),
-          TableCells.some(review.design().operations().stream().map(o -> o.id()).toList()),
+          TableCells.some(
+              review.design().operations().stream().map(operation -> operation.id()).toList()),
           "a query without " + key.get() + " reads every shard");
     }
     return table;

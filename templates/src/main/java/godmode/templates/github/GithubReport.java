@@ -38,6 +38,8 @@ public final class GithubReport implements ReportWriter {
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
     List<Finding> newFindings = request.gate().newFindings(review.findings());
     List<ChangeRow> changes = ChangeRow.of(review, request);
+    // These rows say what applying the change does to running stores. Here and below, a row that
+    // stands for a finding is annotated as that finding.
     for (TransitionRow row : TransitionRow.of(review, request)) {
       out.append(
           row.finding().isPresent()
@@ -57,6 +59,7 @@ public final class GithubReport implements ReportWriter {
     out.append("::notice title=" + escapeProperty("godmode: " + review.system()))
         .append("::" + escapeMessage(summary(review, request)))
         .append('\n');
+    // The findings about the change itself were annotated above.
     for (Finding finding : ChangeRow.otherFindings(newFindings)) {
       out.append(annotation(finding, review, request));
     }
@@ -72,6 +75,7 @@ public final class GithubReport implements ReportWriter {
 
   private static String annotation(ChangeRow change, ReportRequest request) {
     return annotation(
+        // Only a deterioration that the project has not accepted needs attention.
         change.direction() == ChangeDirection.WORSE && !change.accepted() ? "warning" : "notice",
         change.at().map(request::inRepository),
         change.label() + ": " + change.component(),
@@ -121,13 +125,14 @@ public final class GithubReport implements ReportWriter {
   }
 
   private static String summary(Review review, ReportRequest request) {
+    // The verdict is omitted if it rests on unanswered questions or hidden findings; a tally of the
+    // checked stores replaces it.
     String result =
         SummaryLines.showsVerdict(review, request)
             ? review.verdictWords() + ": "
             : SummaryLines.established(review) + "; ";
-    return (ChangeHeading.titled(review, request).isPresent()
-            ? ChangeHeading.of(review, request) + ": "
-            : result)
+    boolean reviewsChange = ChangeHeading.titled(review, request).isPresent();
+    return (reviewsChange ? ChangeHeading.of(review, request) + ": " : result)
         + ValueFormat.count(request.gate().newFindings(review.findings()).size(), "new finding")
         + ", "
         + request.gate().known(review.findings()).size()

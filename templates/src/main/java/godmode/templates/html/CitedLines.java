@@ -34,6 +34,7 @@ public final class CitedLines {
   }
 
   private Cited cite(SourceLocation evidence) {
+    // If a template prints one value at this place, the line that sets the value is cited.
     SourceLocation location = evidence.cited();
     String key = "l" + (citedByLocation.size() + 1);
     return citedByLocation.computeIfAbsent(

@@ -68,7 +68,12 @@ public record ComponentCard(
     return List.copyOf(cards);
   }
 
-  /** The card of a box that is no component of the topology. */
+  /**
+   * The card of a box that is no component of the topology.
+   *
+   * @param noun what the box is, such as {@code entry point}
+   * @param role the group that it is drawn in
+   */
   static ComponentCard plain(
       NodeKeys.Named node, String noun, String role, List<SourceLocation> evidence) {
     List<Line> evidenceLines =
@@ -80,17 +85,17 @@ public record ComponentCard(
     return new ComponentCard(
         node.key(),
         node.name(),
-        "",
+        /* names= */ "",
         noun,
-        "",
-        "",
+        /* technology= */ "",
+        /* presence= */ "",
         role,
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        "",
+        /* environments= */ List.of(),
+        /* facts= */ List.of(),
+        /* uses= */ List.of(),
+        /* usedBy= */ List.of(),
+        /* findings= */ List.of(),
+        /* worst= */ "",
         evidenceLines);
   }
 
@@ -125,14 +130,14 @@ public record ComponentCard(
         detectionLines(component.detectionSites()));
   }
 
-  private static Peer peer(Connection connection, String id, NodeKeys keys) {
+  private static Peer peer(Connection connection, String peerId, NodeKeys keys) {
     String description =
         connection.kind().word()
             + (connection.protocol().isEmpty() ? "" : " " + connection.protocol())
             + (connection.isSynchronous() ? "" : ", asynchronous");
     return new Peer(
-        keys.component(id).key(),
-        id,
+        keys.component(peerId).key(),
+        peerId,
         description,
         connection.detectionSites().stream()
             .findFirst()
@@ -144,6 +149,8 @@ public record ComponentCard(
     Map<Line, List<String>> environmentsByLine = new LinkedHashMap<>();
     for (Design design : review.designs()) {
       for (RuleSubject subject : design.subjects()) {
+        // The subject must be the component itself, not a namesake such as a topic of another
+        // component.
         if (subject.id().equals(component.id()) && subject.component().equals(component.id())) {
           for (Fact<?> fact : subject.facts().all()) {
             environmentsByLine

@@ -8,8 +8,10 @@ import java.util.List;
 
 /**
  * The boxes and arrows of the HTML page: the topology, with the shared parts, entry points and edge
- * types of each deployment that can be explored. All deployments share one layout.
+ * types of each deployment that can be explored. All deployments share one layout. A shared part is
+ * infrastructure on which components depend, but which is no component itself.
  *
+ * @param isLarge whether the topology is so large that something had to be hidden
  * @param further the cards of the boxes that are not components, such as entry points
  */
 public record Diagram(
@@ -26,8 +28,11 @@ public record Diagram(
   /**
    * An arrow between the keys of two boxes.
    *
+   * @param background whether it is of secondary importance, and drawn so
+   * @param replicating whether data is replicated along it
    * @param types for each deployment: the most harmful type of its edges, {@code other} for a
    *     connection that is no dependency, or {@code absent}
+   * @param title the names of both ends, with the kinds of connection and the reasons for them
    */
   public record Arrow(
       String source,
