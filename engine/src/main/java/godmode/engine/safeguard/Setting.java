@@ -6,10 +6,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * One leaf of a document.
+ * One leaf of a YAML document.
  *
  * @param path the keys that lead to it; an item of a list is its name or its index in brackets
  * @param value in lower case; empty for null and for an empty list or mapping
+ * @param line its line number in the file
  */
 record Setting(List<String> path, String value, int line) {
   /** The value of a setting that a template or a variable fills in. */

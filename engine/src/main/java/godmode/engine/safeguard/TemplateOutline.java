@@ -50,8 +50,12 @@ final class TemplateOutline {
    */
   private record Open(int indent, String key, int settingsBefore) {}
 
+  /** The settings of each finished document. */
   private final List<List<Setting>> documents = new ArrayList<>();
+
   private final List<Open> openKeys = new ArrayList<>();
+
+  /** The settings of the document that is being read. */
   private List<Setting> settings = new ArrayList<>();
 
   private TemplateOutline() {}
@@ -79,6 +83,7 @@ final class TemplateOutline {
     if (line.startsWith("---") || DEFINITION.matcher(text).lookingAt()) {
       endDocument();
     } else if (text.startsWith("{{") || text.startsWith("{%")) {
+      // Control actions are skipped, so that the keys of all branches are read.
       if (!CONTROL.matcher(text).lookingAt()) {
         readPrintingAction(text, lineNumber);
       }
@@ -143,6 +148,7 @@ final class TemplateOutline {
     openKeys.add(new Open(indent, key, settings.size()));
   }
 
+  /** Closes the keys and items that are indented at least this far, in the unit of {@link Open}. */
   private void close(int indent) {
     while (!openKeys.isEmpty() && openKeys.get(openKeys.size() - 1).indent >= indent) {
       openKeys.remove(openKeys.size() - 1);

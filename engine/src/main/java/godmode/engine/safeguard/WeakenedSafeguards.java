@@ -63,15 +63,18 @@ public final class WeakenedSafeguards {
   private static final Pattern NEVER_DRAINED = Pattern.compile("(cron)?job|daemonset|pod");
 
   /**
-   * One revision.
+   * One revision of the repository.
    *
-   * @param designs what the failure model was given
+   * @param designs the system in each environment, as the failure model was given it
    */
   public record Side(RepositorySnapshot files, List<Design> designs) {}
 
   private final Side before;
   private final Side after;
-  private final ModelledWorkloads model;
+
+  /** Finds the workloads of the failure model that a part of a YAML document describes. */
+  private final ModelledWorkloads modelledWorkloads;
+
   private final List<Change> modelledChanges;
   private final Map<String, Boolean> hasStateByFolder = new HashMap<>();
   private final IdentityHashMap<Document, Boolean> hasCommonVolumeByDocument =
@@ -81,7 +84,7 @@ public final class WeakenedSafeguards {
       Side before, Side after, Set<String> changedPaths, List<Change> modelledChanges) {
     this.before = before;
     this.after = after;
-    this.model = new ModelledWorkloads(before.designs, after.designs, changedPaths);
+    this.modelledWorkloads = new ModelledWorkloads(before.designs, after.designs, changedPaths);
     this.modelledChanges = modelledChanges;
   }
 
@@ -117,8 +120,9 @@ public final class WeakenedSafeguards {
     WeakenedSafeguards judge = new WeakenedSafeguards(before, after, changedPaths, modelledChanges);
     Map<List<Object>, Change> changes = new LinkedHashMap<>();
     for (Loss loss : losses) {
-      List<Workload> workloads = judge.model.of(loss.before());
-      // A loss is reported once, for the first of the selected environments.
+      List<Workload> workloads = judge.modelledWorkloads.of(loss.before());
+      // A loss is reported once, for the first of the selected environments. Without a known
+      // workload, it belongs to the environment of files that name none.
       Optional<Environment> environment =
           (workloads.isEmpty()
                   ? Stream.of(Environment.DEFAULT)
@@ -166,9 +170,12 @@ public final class WeakenedSafeguards {
   /** Whether the failure model reports it, or knows that the protection stays. */
   private boolean isModelled(Loss loss, List<Workload> workloads) {
     List<Workload> withState = workloads.stream().filter(Workload::hasState).toList();
-    // The model has one volume for a workload, and sees only the rendered branches of a template.
+    // A loss that is not whole affects only a part of the safeguard, such as one of two volumes.
+    // The model can miss that: it has one volume for a workload, and sees only the rendered
+    // branches of a template.
     boolean isBeyondModel =
         !loss.isWhole() && (loss.safeguard() == Safeguard.VOLUME || loss.document().isTemplate());
+    // The model judges only workloads with state. A default or another file may protect them.
     if (!isBeyondModel
         && !withState.isEmpty()
         && withState.stream().allMatch(it -> it.keeps(loss.safeguard()))) {
@@ -179,6 +186,7 @@ public final class WeakenedSafeguards {
     // Without a known workload, a change is the same if it points at this file or its chart's
     // templates.
     return modelledChanges.stream()
+        // An undecided change says only that a fact is unknown, so it does not report this loss.
         .filter(it -> loss.safeguard().causes(it.topic()) && !it.isUndecided())
         .anyMatch(
             change ->
@@ -199,7 +207,9 @@ public final class WeakenedSafeguards {
   private boolean matters(Loss loss, List<Workload> workloads) {
     Document document = loss.document();
     Optional<PodGroup> groupAfter = loss.after();
-    // Pods that no longer run need no safeguard. A chart's own "enabled: false" is only a default.
+    // A document is "shipped" if it is a chart's own template or values.yaml. Pods need no
+    // safeguard if they no longer run: they are scaled to zero or disabled, or their chart or
+    // workload was removed. A chart's own "enabled: false" is only a default.
     boolean isGone =
         groupAfter.filter(it -> it.replicas().equals(Optional.of(0))).isPresent()
             || (!document.isShipped() && groupAfter.filter(PodGroup::isSwitchedOff).isPresent())
@@ -214,7 +224,8 @@ public final class WeakenedSafeguards {
         hasState
             || (workloads.isEmpty() && isOpaque(document))
             || loss.before().mentions(DISCOVERY);
-    // What a chart ships serves any number of replicas, whatever its default is.
+    // What a chart ships serves any number of replicas, whatever its default is. In Helm values,
+    // only a replica count that is written there counts.
     boolean runsOnce =
         !document.isShipped()
             && (groupAfter.flatMap(PodGroup::replicas).equals(Optional.of(1))
@@ -226,14 +237,14 @@ public final class WeakenedSafeguards {
       case BUDGET -> mayHavePeers && !runsOnce && !blockedDrains(loss, workloads);
       // A cache can be rebuilt, so it needs no volume.
       case VOLUME -> workloads.isEmpty() || !workloads.stream().allMatch(Workload::isCache);
-      // Without Recreate, two pods may use one volume. A looser limit only stops more members at
-      // once.
+      // A whole loss drops the Recreate strategy, so two pods may use one volume. A partial loss
+      // loosens a limit, which only stops more members at once.
       case UPDATE ->
           loss.isWhole()
               ? (hasState || hasCommonVolume(loss)) && mayOverlap(loss)
               : hasState && !runsOnce;
-      // The failure model reports the counts that it knows. Without state, only the last peer
-      // matters.
+      // The failure model reports the counts that it knows. Without state, only the loss of the
+      // last peer matters, and Helm values alone do not show that such pods have peers.
       case REPLICAS ->
           workloads.stream().noneMatch(Workload::isCounted)
               && (hasState ? isScaledDown(loss) : mayHavePeers && runsOnce && !document.isValues());
@@ -242,7 +253,10 @@ public final class WeakenedSafeguards {
     };
   }
 
-  /** A count that is left out may come from an autoscaler, or from the templates of its chart. */
+  /**
+   * Whether the replica count really drops. A lower count that is written does. One that is left
+   * out may come from the templates of its chart, or from an autoscaler.
+   */
   private static boolean isScaledDown(Loss loss) {
     return loss.now().isPresent()
         || (!loss.document().isShipped()
@@ -269,9 +283,11 @@ public final class WeakenedSafeguards {
         || KIND_WITH_PEERS.matcher(document.kind()).matches()) {
       return true;
     }
+    // For a workload that the model knows, or a stateless kind, the checks above are conclusive.
     if (!workloads.isEmpty() || STATELESS_KIND.matcher(document.kind()).matches()) {
       return false;
     }
+    // Neither a budget nor a file of a chart need describe the pods' volumes itself.
     if (document.isBudget() || document.isShipped()) {
       String folder = document.chart().orElse(RepositoryPath.folder(document.file()));
       return hasStateByFolder.computeIfAbsent(folder, this::showsState);
@@ -292,6 +308,7 @@ public final class WeakenedSafeguards {
   /** Relaxing a budget that let no pod be evicted, or scaling it with the pods, is no loss. */
   private static boolean blockedDrains(Loss loss, List<Workload> workloads) {
     Optional<Integer> replicas = loss.before().replicas();
+    // The rank of this level is the number that minAvailable gives.
     Level minAvailable = loss.before().parts(Safeguard.BUDGET).get("minavailable");
     boolean isResized =
         !loss.after().flatMap(PodGroup::replicas).equals(replicas)
@@ -306,7 +323,10 @@ public final class WeakenedSafeguards {
                 .isPresent());
   }
 
-  /** Charts with several controllers list the volumes of all at the top. */
+  /**
+   * Whether the document has a volume at its top level, outside any named group of pods. Charts
+   * with several controllers list the volumes of all there.
+   */
   private boolean hasCommonVolume(Loss loss) {
     return hasCommonVolumeByDocument.computeIfAbsent(
         loss.document(),
@@ -322,6 +342,7 @@ public final class WeakenedSafeguards {
         .filter(it -> !it.kind().equals("statefulset"))
         .filter(
             document ->
+                // A chart's own files may only offer ReadWriteMany as an option.
                 document.isShipped()
                     || document.settings().stream()
                         .noneMatch(setting -> setting.mentions(SHARED_VOLUME)))

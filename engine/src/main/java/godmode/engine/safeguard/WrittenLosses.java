@@ -30,7 +30,9 @@ final class WrittenLosses {
 
   private final List<Loss> losses = new ArrayList<>();
 
-  /** The charts in which each safeguard was added or strengthened; the root stands for no chart. */
+  /**
+   * The charts in which each safeguard was added or strengthened, as folders from {@link #scope}.
+   */
   private final Map<Safeguard, Set<String>> scopesWithGain = new EnumMap<>(Safeguard.class);
 
   private WrittenLosses() {}
@@ -88,6 +90,7 @@ final class WrittenLosses {
   private void addRemovedBudgets(List<Document> removed) {
     Set<Optional<String>> chartsWithRemovedWorkload = new HashSet<>();
     for (Document document : removed) {
+      // Helm values configure the pods of their chart, even without a key that shows it.
       boolean mayDefinePods =
           document.isValues() || document.settings().stream().anyMatch(WrittenLosses::isSignOfPods);
       if (mayDefinePods && !document.isBudget()) {
@@ -114,6 +117,7 @@ final class WrittenLosses {
     for (PodGroup group : after.values()) {
       Optional<PodGroup> groupBefore = Optional.ofNullable(before.get(group.keys()));
       for (Safeguard safeguard : group.levels().keySet()) {
+        // A level says how strong the safeguard is; a higher rank is safer.
         Optional<Level> levelBefore = groupBefore.flatMap(it -> it.level(safeguard));
         boolean isGain =
             group
@@ -141,9 +145,11 @@ final class WrittenLosses {
       Level levelBefore = part.getValue();
       Optional<Level> levelAfter = Optional.ofNullable(partsAfter.get(part.getKey()));
       boolean isWhole = part.getKey().equals(Levels.WHOLE);
+      // A part that is no longer written has no rank to compare, so it is not reported.
       int rankIfUnset = isWhole ? safeguard.rankIfUnset(before.document()) : Level.UNCLEAR;
       int rank = levelAfter.map(Level::rank).orElse(rankIfUnset);
-      // Values that stop naming a claim and give a size instead still ask for a volume.
+      // Values that stop naming a claim and give a size instead still ask for a volume. Only
+      // dropping a switch such as persistence.enabled leaves the decision to the chart.
       boolean isOnlyTuned =
           safeguard == Safeguard.VOLUME
               && levelAfter.isPresent()
@@ -156,7 +162,10 @@ final class WrittenLosses {
     }
   }
 
-  /** A weaker value in a plain file is explicit, but a template can get it from elsewhere. */
+  /**
+   * Whether the same safeguard was gained nearby. That does not excuse a weaker value that is
+   * written in a plain file; a template or an empty value can get the safeguard from elsewhere.
+   */
   private boolean mayHaveMoved(Loss loss) {
     boolean isExplicit =
         !loss.document().isTemplate()
@@ -168,7 +177,11 @@ final class WrittenLosses {
                 gainScope -> gainScope.startsWith(lossScope) || lossScope.startsWith(gainScope));
   }
 
-  /** A safeguard can move between a chart and whatever surrounds it, but not to a sibling. */
+  /**
+   * Returns the folder of the document's chart with a final slash, or an empty text for the
+   * repository root and for no chart. A safeguard can move between a chart and whatever surrounds
+   * it, but not to a sibling.
+   */
   private static String scope(Document document) {
     return document.chart().filter(it -> !it.isEmpty()).map(it -> it + "/").orElse("");
   }

@@ -27,7 +27,10 @@ public final class AcceptanceApplyingReviewer {
   private final Engine engine;
   private final SessionRequest request;
   private final RepositorySnapshot snapshot;
+
+  /** The acceptances of accepted.yaml that are still valid, and the configured severity limits. */
   private final FindingPolicy policy;
+
   private final EnvironmentSelector selector;
   private boolean hasExpiredAcceptance;
 
@@ -187,7 +190,7 @@ public final class AcceptanceApplyingReviewer {
             + finding.subject()
             + " points at "
             + findingFiles;
-    return new RunNotice(text, false);
+    return new RunNotice(text, /* defect= */ false);
   }
 
   private Review review(

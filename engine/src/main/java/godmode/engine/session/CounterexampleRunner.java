@@ -32,7 +32,10 @@ final class CounterexampleRunner {
   static final int STATES_MAX = 600_000;
 
   private final CounterexampleFinder finder;
+
+  /** The review whose findings and passed rules are checked. */
   private final Review review;
+
   private final List<RunNotice> notices = new ArrayList<>();
   private int remainingStates;
 
@@ -54,6 +57,7 @@ final class CounterexampleRunner {
   }
 
   private Finding withCounterexample(Finding finding) {
+    // Only some rules have a model.
     if (remainingStates <= 0 || !finder.rules().contains(finding.rule())) {
       return finding;
     }
@@ -74,7 +78,7 @@ final class CounterexampleRunner {
             found -> found.counterexample().states(),
             CounterexampleSearchResult.Exhausted::states,
             CounterexampleSearchResult.BudgetSpent::states,
-            none -> 0);
+            noModel -> 0);
     return result;
   }
 
@@ -85,7 +89,18 @@ final class CounterexampleRunner {
         .orElseGet(review::design);
   }
 
-  /** The identity by which the searches of several environments are merged into one row. */
+  /**
+   * The identity by which the searches of several environments are merged into one row.
+   *
+   * @param item the item of the design checklist to which the rule belongs
+   * @param component the id of the component that the subject belongs to
+   * @param subject the id of the store, lock or other thing that the rule holds for
+   * @param claim the guarantee that held in every execution, as a sentence
+   * @param bounds how many nodes, requests and faults the model had, as clauses
+   * @param states the number of distinct states explored
+   * @param complete whether all states were explored before the budget ran out
+   * @param reached situations that occurred in some execution and put the claim to the test
+   */
   private record Row(
       String rule,
       ChecklistItem item,
@@ -146,7 +161,7 @@ final class CounterexampleRunner {
                         exhausted.states(),
                         exhausted.reached())),
         unfinished -> Optional.of(unfinishedRow(result, unfinished)),
-        none -> Optional.empty());
+        noModel -> Optional.empty());
   }
 
   /** Rule and model are independent, so a disagreement must be reported. */
@@ -161,7 +176,7 @@ final class CounterexampleRunner {
                 + result.rule()
                 + " --on "
                 + result.subject().id(),
-            false));
+            /* defect= */ false));
     return Optional.empty();
   }
 
@@ -175,7 +190,7 @@ final class CounterexampleRunner {
         claim,
         bounds,
         states,
-        true,
+        /* complete= */ true,
         reached);
   }
 
@@ -189,7 +204,7 @@ final class CounterexampleRunner {
         unfinished.claim(),
         unfinished.bounds(),
         unfinished.states(),
-        false,
+        /* complete= */ false,
         List.of());
   }
 }

@@ -16,14 +16,19 @@ import java.util.Optional;
 final class FallbackAnswers {
   private FallbackAnswers() {}
 
-  /** The safe values for those of the paths that are asked now. */
+  /**
+   * Returns the safe values, by path, for the unknown answers whose questions are open.
+   *
+   * @param unknownAnswers where each was given, by its path in the design record
+   */
   static Map<String, String> of(Review review, Map<String, String> unknownAnswers) {
     Map<String, String> safeValuesByPath = new LinkedHashMap<>();
-    for (Question question : Questionnaire.open(review, path -> false)) {
+    for (Question question : Questionnaire.open(review, /* mustAskAgain= */ path -> false)) {
       for (String path : unknownAnswers.keySet()) {
         question
             .field(path)
             .map(QuestionField::safe)
+            // A field without a safe value has an empty one.
             .filter(text -> !text.isEmpty())
             .ifPresent(text -> safeValuesByPath.put(path, text));
       }
@@ -40,18 +45,21 @@ final class FallbackAnswers {
    */
   static List<RunNotice> rest(Review review, Map<String, String> unknownAnswers) {
     List<RunNotice> notices = new ArrayList<>();
-    List<Question> openQuestions = Questionnaire.open(review, path -> false);
+    List<Question> openQuestions = Questionnaire.open(review, /* mustAskAgain= */ path -> false);
     unknownAnswers.forEach(
         (path, origin) -> {
           Optional<QuestionField> field =
               openQuestions.stream().flatMap(q -> q.field(path).stream()).findFirst();
+          // Safe values were applied before, so a required field that is still open has none.
           if (field.filter(QuestionField::isNeeded).isPresent()) {
             throw new UserError(
                 origin + " has no safe value to assume; write an answer, or leave it out");
           }
           if (field.isEmpty() && !review.declared().has(path)) {
             notices.add(
-                new RunNotice(origin + " is not asked here, so nothing was assumed for it", false));
+                new RunNotice(
+                    origin + " is not asked here, so nothing was assumed for it",
+                    /* defect= */ false));
           }
         });
     return notices;

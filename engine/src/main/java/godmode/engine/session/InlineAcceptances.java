@@ -81,7 +81,8 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
           int acceptedLine = isOnOwnLine ? nextContentLine(lines, i) : i + 1;
           accept(arguments, at, acceptedLine, rules, acceptances, notices);
         } else {
-          notices.add(new RunNotice(at + ": this accepts nothing; " + EXAMPLE, false));
+          notices.add(
+              new RunNotice(at + ": this accepts nothing; " + EXAMPLE, /* defect= */ false));
         }
       }
     }
@@ -96,7 +97,8 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
       List<RunNotice> notices) {
     Optional<Rule> rule = rules.find(arguments.group(1));
     if (rule.isEmpty()) {
-      notices.add(new RunNotice(at + ": " + rules.unknown(arguments.group(1)), false));
+      notices.add(
+          new RunNotice(at + ": " + rules.unknown(arguments.group(1)), /* defect= */ false));
       return;
     }
     Optional<LocalDate> until;
@@ -105,18 +107,19 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
     } catch (DateTimeException noDay) {
       notices.add(
           new RunNotice(
-              at + ": '" + arguments.group(2) + "' is no day; write it as 2027-01-31", false));
+              at + ": '" + arguments.group(2) + "' is no day; write it as 2027-01-31",
+              /* defect= */ false));
       return;
     }
     acceptances.add(
         new Acceptance(
             Rules.name(rule.get()),
-            Optional.empty(),
-            Optional.empty(),
+            /* component= */ Optional.empty(),
+            /* subject= */ Optional.empty(),
             Optional.of(at.file()),
             Optional.of(acceptedLine),
             arguments.group(3),
-            "",
+            /* owner= */ "",
             until,
             at));
   }

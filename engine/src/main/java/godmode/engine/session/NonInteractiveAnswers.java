@@ -47,6 +47,7 @@ record NonInteractiveAnswers(
     Map<String, String> settings = new LinkedHashMap<>();
     commandLineValues.forEach(
         (path, text) -> {
+          // "Unknown" for a path that does not exist goes to check(), which reports the path.
           if (Reply.isNotKnown(text) && DesignRecordSchema.isField(path)) {
             notKnown.put(path, "--set " + path + "=" + text);
           } else {

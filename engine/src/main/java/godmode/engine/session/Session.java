@@ -40,9 +40,16 @@ public final class Session {
   private final ParseCache cache;
   private final SessionInput input;
   private final Analysis analysis;
+
+  /** The name of the system. */
   private final String system;
+
+  /** Applies the rules and the project's acceptances to the analysis. */
   private final AcceptanceApplyingReviewer reviewer;
+
   private final SessionAnswers answers;
+
+  /** The latest search for counterexamples, which is reused until an answer changes the review. */
   private @Nullable Searched lastSearch;
 
   /** A review, and the same with its counterexamples. */
@@ -77,7 +84,7 @@ public final class Session {
     // The design record of the current directory does not describe piped input.
     DesignRecord.ReadResult record =
         isPiped
-            ? DotGodmodeFolder.reading("", "", DesignRecord.Kind.PART)
+            ? DotGodmodeFolder.reading(/* path= */ "", /* text= */ "", DesignRecord.Kind.PART)
             : folder.recorded(system);
     // If the files show no system, the declared values describe a planned one.
     Analysis systemAnalysis =
@@ -103,6 +110,7 @@ public final class Session {
     return reviewer.of(analysis.withNotices(remarks), system, declared);
   }
 
+  /** Returns the name of the directory; empty for the root of the file system. */
   static String folder(Path root) {
     Path name = root.getFileName();
     return name == null ? "" : name.toString();
@@ -113,6 +121,7 @@ public final class Session {
     return input.config().production().stream()
         .filter(
             environment ->
+                // "default" is a valid name in every repository, even if no deployment has it.
                 !environment.equals(Environment.DEFAULT)
                     && systemAnalysis.topology().deployments().stream()
                         .noneMatch(deployment -> deployment.isKnownAs(environment)))
@@ -120,7 +129,7 @@ public final class Session {
             environment ->
                 new RunNotice(
                     Config.FILE + ": production: no environment '" + environment + "' was found",
-                    false))
+                    /* defect= */ false))
         .toList();
   }
 
@@ -154,10 +163,12 @@ public final class Session {
   }
 
   /**
-   * The review that a baseline records. It includes the cluster mode of charts, so that a baseline
-   * is the same whichever options were used to write it.
+   * The review that a baseline records. It includes the cluster mode of charts, an extra
+   * environment in which a chart's optional clustering is switched on, so that a baseline is the
+   * same whichever options were used to write it.
    */
   public Review reviewForBaseline() throws IOException {
+    // A second review adds nothing if the mode is on already, or if no chart has one.
     if (input.request().clusterMode()
         || !analysis.topology().environments().contains(Environment.CLUSTER_MODE)) {
       return answers.review();

@@ -32,14 +32,26 @@ import java.util.stream.Stream;
  * them. Each value has a path in the design record, such as {@code data.orders.reads}.
  */
 public final class SessionAnswers {
+
+  /** The path of the stores that hold a data class, such as orders; {@code *} is its name. */
   private static final String STORES_PATH = "data.*.stores";
+
   private static final DesignRecordWriter.Note ASSUMED =
-      new DesignRecordWriter.Note(Provenance.ASSUMED.word(), "", "", "");
+      new DesignRecordWriter.Note(
+          Provenance.ASSUMED.word(), /* evidence= */ "", /* insteadOf= */ "", /* because= */ "");
 
   private final NonInteractiveAnswers suppliedAnswers;
+
+  /** Reviews the system with the given values, and adds the given notices. */
   private final BiFunction<DeclaredValues, List<RunNotice>, Review> reviewer;
+
+  /** Notices about answers that were marked as unknown. */
   private final List<RunNotice> remarks = new ArrayList<>();
+
+  /** The text of each answer, by its path. */
   private final Map<String, String> answered = new LinkedHashMap<>();
+
+  /** How each answer came about, by its path. */
   private final Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>();
 
   /** The design record with the supplied answers, to which a withdrawn answer falls back. */
@@ -71,12 +83,12 @@ public final class SessionAnswers {
   }
 
   /** Adds the answers that the supplied ones imply, and safe values for those marked as unknown. */
-  private void complete(DeclaredValues record, DeclaredValues values) {
-    if (lacksCovers()) {
+  private void complete(DeclaredValues record, DeclaredValues suppliedValues) {
+    if (answersUndefinedFunction()) {
       confirmFunctions();
     }
     Map<String, String> impliedAnswers = new LinkedHashMap<>();
-    values
+    suppliedValues
         .all()
         .forEach((path, value) -> impliedAnswers.putAll(ImpliedAnswers.of(path, value.text())));
     impliedAnswers.keySet().removeIf(path -> declared.text(path).isPresent());
@@ -84,16 +96,18 @@ public final class SessionAnswers {
       answer(impliedAnswers, Map.of());
     }
     assumeSafeValues();
+    // A chaos experiment that the supplied answers newly accept gets the details of its draft.
     Map<String, String> draftDetails =
         Questionnaire.accepted(
-            review, path -> values.text(path).isPresent() && record.text(path).isEmpty());
+            review, path -> suppliedValues.text(path).isPresent() && record.text(path).isEmpty());
     if (!draftDetails.isEmpty()) {
       answer(draftDetails, Map.of());
     }
   }
 
   private void assumeSafeValues() {
-    // Nothing is assumed while a CAP decision is open, because the other questions depend on it.
+    // A gate is a CAP decision: how fresh reads must be, or what happens in a partition. Nothing
+    // is assumed while one is open, because the other questions depend on it.
     if (suppliedAnswers.notKnown().isEmpty()
         || review.open().stream().anyMatch(OpenDecision::isGate)) {
       return;
@@ -174,13 +188,17 @@ public final class SessionAnswers {
     notes.putAll(notesByPath);
     declared = declared.overriddenBy(DeclaredValues.of(scalars));
     // If confirmFunctions() records something, it has reviewed already.
-    if (!lacksCovers() || !confirmFunctions()) {
+    if (!answersUndefinedFunction() || !confirmFunctions()) {
       review = reviewed(declared);
     }
   }
 
-  /** Whether an answer of this session is about a function that covers nothing yet. */
-  private boolean lacksCovers() {
+  /**
+   * Whether an answer of this session is about a function without a {@code covers} list. A function
+   * is something that the system does for its users, such as checkout, and the list says which
+   * parts of the system it consists of.
+   */
+  private boolean answersUndefinedFunction() {
     return declared.keys("functions").stream()
         .filter(name -> !declared.has(DesignRecordKey.of(DeclaredFunction.COVERS, name)))
         .map(name -> DesignRecordKey.of("functions.*.", name))
@@ -197,6 +215,7 @@ public final class SessionAnswers {
     MapQuestions.proposedFunctions(review)
         .forEach(
             (path, covers) -> {
+              // A proposal neither replaces a declared list nor writes one that the schema rejects.
               if (!declared.has(path) && DesignRecordSchema.check(path, covers).isEmpty()) {
                 scalars.putAll(answer(path, covers));
               }
@@ -245,7 +264,12 @@ public final class SessionAnswers {
     paths.forEach(
         path ->
             notes.put(
-                path, new DesignRecordWriter.Note(Reply.Provenance.CONFIRMED.word(), "", "", "")));
+                path,
+                new DesignRecordWriter.Note(
+                    Reply.Provenance.CONFIRMED.word(),
+                    /* evidence= */ "",
+                    /* insteadOf= */ "",
+                    /* because= */ "")));
   }
 
   /** Keeps answers of a screen that is not finished, without a review. */
@@ -289,19 +313,19 @@ public final class SessionAnswers {
   /**
    * Returns the stores of the data classes that options or the answers file declare without any.
    */
-  private DeclaredValues stores(DeclaredValues record, DeclaredValues values) {
+  private DeclaredValues stores(DeclaredValues record, DeclaredValues suppliedValues) {
     List<String> classesWithoutStores =
-        values.keys("data").stream()
+        suppliedValues.keys("data").stream()
             .filter(
                 name ->
                     record
-                        .overriddenBy(values)
+                        .overriddenBy(suppliedValues)
                         .list(DesignRecordKey.of(STORES_PATH, name))
                         .isEmpty())
             .toList();
     DeclaredValues stores = DeclaredValues.NONE;
     if (!classesWithoutStores.isEmpty()) {
-      Review preliminaryReview = reviewed(record.overriddenBy(values));
+      Review preliminaryReview = reviewed(record.overriddenBy(suppliedValues));
       DecisionContext context =
           new DecisionContext(preliminaryReview.designs(), preliminaryReview.declared());
       for (String name : classesWithoutStores) {

@@ -14,7 +14,9 @@ import java.util.List;
 /**
  * What a session reads: the files of a request, and the project's configuration.
  *
+ * @param folder the {@code .godmode} folder of the reviewed directory
  * @param inRepository where the reviewed directory is in its repository, ending with {@code /}
+ * @param files the reviewed files, with the downloads that their lock file names
  */
 public record SessionInput(
     SessionRequest request,

@@ -62,7 +62,7 @@ public record SessionRequest(
         today,
         counterexamples,
         remarks,
-        false,
+        /* clusterMode= */ false,
         Optional.empty(),
         List.of());
   }
@@ -80,8 +80,8 @@ public record SessionRequest(
         Map.of(),
         Optional.empty(),
         LocalDate.ofInstant(clock.instant(), clock.getZone()),
-        false,
-        false);
+        /* counterexamples= */ false,
+        /* remarks= */ false);
   }
 
   /** A copy with the name and the decisions that the command line gives. */

@@ -55,7 +55,7 @@ public final class SnapshotFactory {
    */
   public static List<Path> roots(List<Path> paths) throws IOException {
     List<Path> directories = new ArrayList<>();
-    Path parent = null;
+    Path parentOfFiles = null;
     for (Path path : paths) {
       if (isStandardInput(path)) {
         continue;
@@ -70,11 +70,11 @@ public final class SnapshotFactory {
         directories.add(path.toRealPath());
         // A pipe is neither, and has no directory of its own.
       } else if (Files.isRegularFile(path)) {
-        parent = commonParent(parent, InputSnapshot.directoryOf(path));
+        parentOfFiles = commonParent(parentOfFiles, InputSnapshot.directoryOf(path));
       }
     }
     return directories.isEmpty()
-        ? List.of(parent == null ? Path.of("").toRealPath() : parent)
+        ? List.of(parentOfFiles == null ? Path.of("").toRealPath() : parentOfFiles)
         : directories;
   }
 

@@ -29,6 +29,8 @@ record CiTemplates(PinnedRelease release, String directory) {
     boolean isPlain = directory.equals(".") || directory.matches("[A-Za-z][\\w.-]*/[\\w./-]+");
     // Inside an expression, a string literal is the only way to write its opening braces.
     String path = isPlain ? directory : yamlScalar(directory.replace("${{", "${{ '${{' }}"));
+    // Only a release on GitHub can be used as an action. Any other is first fetched into
+    // .git/godmode.
     return filled(
         "github-workflow.yml",
         Map.of(
@@ -45,7 +47,12 @@ record CiTemplates(PinnedRelease release, String directory) {
             path));
   }
 
-  /** The job, in the kind of pipeline that the other jobs run in. */
+  /**
+   * Returns the GitLab job, in the kind of pipeline that the other jobs run in.
+   *
+   * @param forMergeRequests true for merge request pipelines; false for branch pipelines, where the
+   *     job must first find the revision to compare with
+   */
   String gitlab(String stage, boolean forMergeRequests) throws IOException {
     String command =
         "sh \"$GODMODE\" distributed "
@@ -58,6 +65,7 @@ record CiTemplates(PinnedRelease release, String directory) {
             + shellWord(directory)
             + " --no-input --allow-host \"$GODMODE_DOWNLOAD_HOSTS\" ${GODMODE_COMPARE:-}"
             + " || [ $? -eq 1 ]; fi";
+    // A command with a quoted path needs YAML quotes as well.
     return filled(
         "gitlab-job.yml",
         Map.of(
