@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One class of data, for which CAP is settled as a whole.
+ * One class of data, such as orders, for which the CAP trade-off is decided as a whole.
  *
+ * @param name its name in the design record, the file in which users write their decisions
  * @param stores ids of the clusters that hold it, in the order of the design
- * @param facts the decisions about it
- * @param because why, in the words of the record; empty if it does not say
- * @param guarantee what follows from its stores and the decisions
+ * @param facts the decisions about it, such as how fresh reads must be
+ * @param because the reason that the design record gives for them; empty if it gives none
+ * @param guarantee the consistency that follows from its stores and the decisions
  */
 public record DataClass(
     String name, List<String> stores, Facts facts, String because, DataClassGuarantee guarantee) {
@@ -48,6 +49,8 @@ public record DataClass(
             .filter(clusters -> !clusters.isEmpty())
             .findFirst()
             .orElse(List.of());
+    // A store carries the decisions about its data. Without a store, they are read from the design
+    // record.
     Facts facts = holders.isEmpty() ? declaredFacts(name, declared) : holders.get(0).facts();
     return new DataClass(
         name,
@@ -59,6 +62,7 @@ public record DataClass(
 
   private static Facts declaredFacts(String name, DeclaredValues declared) {
     Facts.Collector facts = Facts.about(name);
+    // ELSE is the "else" of PACELC: latency or consistency while there is no partition.
     for (Attribute<?> attribute :
         List.of(Attributes.READS, Attributes.PARTITION, Attributes.ELSE, Attributes.CONFLICTS)) {
       declared

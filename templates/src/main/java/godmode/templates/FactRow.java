@@ -13,9 +13,10 @@ import java.util.stream.Collectors;
 /**
  * One fact about one subject, as a report row.
  *
+ * @param subject the name of what the fact is about, such as a store or a lock
  * @param text such as {@code members = 4}
- * @param at its location
- * @param label its origin; empty if it has none
+ * @param at the place in a file that shows it; empty if there is none
+ * @param label how it became known, such as the name of a detector; empty if that is not recorded
  */
 public record FactRow(String subject, String text, Optional<SourceLocation> at, String label) {
   /** A conclusion from other rows. */
@@ -23,7 +24,7 @@ public record FactRow(String subject, String text, Optional<SourceLocation> at, 
     return new FactRow(subject, text, Optional.empty(), "follows");
   }
 
-  /** Something that was seen. */
+  /** A row for what the named detector found at a place in a file. */
   public static FactRow seen(String subject, String text, SourceLocation at, String detector) {
     return new FactRow(subject, text, Optional.of(at), detector);
   }

@@ -19,7 +19,12 @@ public record FindingGroup(List<Finding> findings) {
     findings = List.copyOf(findings);
   }
 
-  /** The fields that two findings must share to be grouped. */
+  /**
+   * The fields that two findings must share to be grouped.
+   *
+   * @param rule the name of the rule that reported the finding
+   * @param because the text that explains why the finding is a problem
+   */
   private record Key(
       String rule,
       Severity severity,

@@ -44,6 +44,7 @@ public final class FreemarkerTemplateLoader {
 
   private Configuration newConfiguration() {
     Configuration settings = new Configuration(Configuration.VERSION_2_3_34);
+    // The empty base path selects the package of the class itself.
     settings.setTemplateLoader(new ClassTemplateLoader(templateOwner, ""));
     settings.setObjectWrapper(new DefaultObjectWrapper(Configuration.VERSION_2_3_34));
     settings.setDefaultEncoding(StandardCharsets.UTF_8.name());
@@ -61,11 +62,11 @@ public final class FreemarkerTemplateLoader {
     return settings;
   }
 
-  /** The text of a template that reads these facts as {@code it}. */
-  public String render(String name, Object facts) {
+  /** Renders the template with this file name, in which {@code it} refers to the data model. */
+  public String render(String name, Object model) {
     StringWriter out = new StringWriter();
     try {
-      configuration().getTemplate(name).process(Map.of("it", facts), out);
+      configuration().getTemplate(name).process(Map.of("it", model), out);
     } catch (IOException | TemplateException defect) {
       throw new IllegalStateException("template " + name + " cannot be filled", defect);
     }

@@ -41,6 +41,7 @@ public final class GithubCommentTruncator {
   /** Tracks the constructs that are still open after a line, innermost first. */
   private static void trackOpenBlocks(String line, Deque<String> pendingClosers) {
     if (line.startsWith(FENCE)) {
+      // The same fence both opens and closes a code block.
       if (FENCE.equals(pendingClosers.peek())) {
         pendingClosers.pop();
       } else {

@@ -30,7 +30,10 @@ public record HighlightedSourceLine(List<String> cells, int from, int to) {
     cells = List.copyOf(cells);
   }
 
-  /** The line of a location, highlighted from its column; empty if the line cannot be shown. */
+  /**
+   * The line of a location, highlighted from its column; empty if the line cannot be shown. Lines
+   * and columns of a location count from 1.
+   */
   public static Optional<HighlightedSourceLine> of(SourceLocation at, SourceLines sources) {
     List<String> lines = sources.of(at.file());
     return at.line() <= lines.size() && isShown(lines.get(at.line() - 1))
@@ -71,25 +74,25 @@ public record HighlightedSourceLine(List<String> cells, int from, int to) {
       highlightStart = start;
     }
     int highlightEnd = tokenEnd(line, highlightStart, end);
-    BitSet hidden = secrets.hidden(at.line() - 1, highlightStart);
+    BitSet secretCharacters = secrets.hidden(at.line() - 1, highlightStart);
     List<String> cells = new ArrayList<>();
     int fromCell = 0;
     int toCell = 0;
-    int next;
-    for (int i = start; i < end; i = next) {
-      next = i + Character.charCount(line.codePointAt(i));
+    int nextIndex;
+    for (int i = start; i < end; i = nextIndex) {
+      nextIndex = i + Character.charCount(line.codePointAt(i));
       if (i == highlightStart) {
         fromCell = cells.size();
       }
-      if (!hidden.get(i)) {
-        String character = line.substring(i, next);
+      if (!secretCharacters.get(i)) {
+        String character = line.substring(i, nextIndex);
         cells.add(character.equals("\t") ? "  " : UntrustedTextEscaper.line(character));
-      } else if (i == start || !hidden.get(i - 1)) {
+      } else if (i == start || !secretCharacters.get(i - 1)) {
         // One mask stands for a whole secret, which also hides its length.
         cells.add(Secrets.MASK);
       }
       // A highlight that starts inside a secret begins at its mask.
-      if (i == highlightStart && hidden.get(i)) {
+      if (i == highlightStart && secretCharacters.get(i)) {
         fromCell = cells.size() - 1;
       }
       if (i < highlightEnd) {
@@ -111,17 +114,19 @@ public record HighlightedSourceLine(List<String> cells, int from, int to) {
       int closingQuote = line.indexOf(first, from + 1);
       return closingQuote < 0 || closingQuote >= end ? end : closingQuote + 1;
     }
-    int depth = 0;
+    int bracketDepth = 0;
     int index = from;
     for (; index < end; index++) {
       char c = line.charAt(index);
       if (c == '{' || c == '[') {
-        depth++;
+        bracketDepth++;
       } else if (c == '}' || c == ']') {
-        depth--;
+        bracketDepth--;
       }
       boolean isDelimiter = Character.isWhitespace(c) || ",;()\"'<>".indexOf(c) >= 0;
-      if (depth < 0 || (depth == 0 && isDelimiter && index > from)) {
+      // The token ends at a bracket that it did not open, or at a delimiter outside its own
+      // brackets. Its first character always belongs to it.
+      if (bracketDepth < 0 || (bracketDepth == 0 && isDelimiter && index > from)) {
         break;
       }
     }
@@ -132,14 +137,17 @@ public record HighlightedSourceLine(List<String> cells, int from, int to) {
 
   /** Where {@code new Order(1, items())} ends; an anonymous class is marked up to its brace. */
   private static int constructorCallEnd(String line, int from, int end) {
-    int depth = 0;
+    int bracketDepth = 0;
     for (int index = from; index < end; index++) {
       char c = line.charAt(index);
-      depth += "([<".indexOf(c) >= 0 ? 1 : ")]>".indexOf(c) >= 0 ? -1 : 0;
-      if (depth < 0 || (depth == 0 && (c == ';' || c == ',' || c == '{'))) {
+      bracketDepth += "([<".indexOf(c) >= 0 ? 1 : ")]>".indexOf(c) >= 0 ? -1 : 0;
+      // The expression ends before an enclosing bracket, a separator, or the body of an anonymous
+      // class.
+      if (bracketDepth < 0 || (bracketDepth == 0 && (c == ';' || c == ',' || c == '{'))) {
         return line.substring(0, index).stripTrailing().length();
       }
-      if (depth == 0 && (c == ')' || c == ']')) {
+      // This bracket closes the arguments, or the size of an array.
+      if (bracketDepth == 0 && (c == ')' || c == ']')) {
         return index + 1;
       }
     }
@@ -161,6 +169,7 @@ public record HighlightedSourceLine(List<String> cells, int from, int to) {
     return String.join("", cells.subList(end(), cells.size()));
   }
 
+  /** The end of the highlight, which never precedes its start. */
   private int end() {
     return Math.max(from, to);
   }

@@ -16,7 +16,10 @@ import java.util.Optional;
 public final class PlannedStoreSettings {
   private PlannedStoreSettings() {}
 
-  /** One line for each planned store; none for a system that files deploy. */
+  /**
+   * Returns one line of settings for each planned store, by its id. A planned store is described in
+   * the design record, and no file deploys it yet.
+   */
   public static Map<String, String> of(Review review) {
     Map<String, String> settings = new LinkedHashMap<>();
     ReviewedStore.all(review.designs()).stream()
@@ -28,9 +31,11 @@ public final class PlannedStoreSettings {
   private static List<String> of(ReviewedStore planned) {
     Cluster store = planned.cluster();
     List<String> settings = new ArrayList<>();
+    // A store that keeps its data in memory needs no volumes.
     String storage = planned.analysis().storage().is(Storage.MEMORY) ? "" : " on network volumes";
     settings.add(planned.size().orElse("members") + storage);
     placement(store).ifPresent(settings::add);
+    // Kafka's settings are given by their real names; other products get a general phrase.
     if (store.runs("kafka")) {
       store
           .fact(Attributes.REPLICATION_FACTOR)
@@ -47,6 +52,8 @@ public final class PlannedStoreSettings {
           .value()
           .ifPresent(factor -> settings.add(factor + " copies of each item"));
     }
+    // "Declared" facts are the user's decisions; "detected" ones are the settings that the plan
+    // implies.
     store
         .declared()
         .get(Attributes.REPLICATION_MODE)
@@ -71,6 +78,7 @@ public final class PlannedStoreSettings {
     if (regions > 1) {
       return Optional.of("spread evenly over " + regions + " regions");
     }
+    // A plan that spreads members over zones always assumes three zones.
     return store
         .fact(Attributes.ZONE_SPREAD)
         .value()

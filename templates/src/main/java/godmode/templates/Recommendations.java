@@ -12,16 +12,16 @@ public final class Recommendations {
   private Recommendations() {}
 
   /**
-   * In the order of the decision table.
+   * Returns the recommendations in the order of the decision table.
    *
-   * @param parts which parts of the design they are for; empty for all
+   * @param sections the sections of the review that they must concern; empty for all
    */
-  public static List<Recommendation> of(Review review, List<ReviewSection> parts) {
+  public static List<Recommendation> of(Review review, List<ReviewSection> sections) {
     return DecisionTable.of(new DecisionContext(review.designs(), review.declared())).stream()
         .filter(
             recommendation ->
-                parts.isEmpty()
-                    || parts.stream().anyMatch(section -> isFor(recommendation, section)))
+                sections.isEmpty()
+                    || sections.stream().anyMatch(section -> isFor(recommendation, section)))
         .toList();
   }
 

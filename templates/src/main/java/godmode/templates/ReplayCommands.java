@@ -21,8 +21,9 @@ public final class ReplayCommands {
   /**
    * The command that reruns a model.
    *
-   * @param overrides the values that override the design
-   * @param decisions what was decided on the command line
+   * @param simulation the run to repeat
+   * @param overrides the model parameters that replace the design's values, by name
+   * @param decisions the decisions given on the command line, by their path in the design record
    */
   public static String command(
       ModelCheckRun simulation, Map<String, String> overrides, Map<String, String> decisions) {
@@ -38,6 +39,8 @@ public final class ReplayCommands {
   }
 
   private static String search(String rule, String subject, Environment environment) {
+    // A finding about the whole system has no subject. The default environment, that of files which
+    // name none, needs no option.
     return "godmode simulate "
         + rule
         + (subject.isEmpty() ? "" : " --on " + shellWord(subject))

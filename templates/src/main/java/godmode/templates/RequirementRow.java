@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Requirements that read the same apart from their subject, as one row.
+ * Requirements that read the same apart from their subject, as one row. A requirement compares a
+ * need from the design record with what the repository's files provide.
  *
- * @param first the one that stands for all
+ * @param first the requirement that stands for all
+ * @param subjects the names of the stores, operations or user functions that have the need
  * @param need a sentence without its full stop
  * @param source how the need got into the design record
  * @param have what the files provide, with the environment where that matters
@@ -34,6 +36,7 @@ public record RequirementRow(
     List<SourceLocation> evidence) {
   private static final int NAMES_SHOWN = 6;
 
+  /** What requirements must share to form one row; the components mean the same as in the row. */
   private record Key(
       Requirement.Status status, String need, DecisionOrigin source, String have, String change) {}
 
@@ -46,6 +49,7 @@ public record RequirementRow(
               requirement.status(),
               requirement.need(),
               DecisionOrigin.of(review.declared(), requirement.path()),
+              // A review has one design for each environment.
               have(requirement, review.designs().size() > 1),
               change(requirement));
       requirementsByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(requirement);
@@ -68,6 +72,7 @@ public record RequirementRow(
         key.source(),
         key.have(),
         key.change(),
+        // Each subject cites one place, to keep the row short; a single subject may cite two.
         requirements.stream()
             .flatMap(
                 requirement -> requirement.evidence().stream().limit(hasSeveralSubjects ? 1 : 2))
@@ -76,6 +81,8 @@ public record RequirementRow(
   }
 
   private static String have(Requirement requirement, boolean severalEnvironments) {
+    // The handling of duplicates comes from the design record, which holds for all environments.
+    // The default environment is that of files which name none.
     boolean namesEnvironment =
         severalEnvironments
             && requirement.kind() != Requirement.Kind.DUPLICATES
@@ -95,6 +102,8 @@ public record RequirementRow(
   /** Whether a finding only repeats one of these rows. */
   public static boolean repeats(List<RequirementRow> rows, Finding finding) {
     return rows.stream()
+        // Only a row whose need is violated or at risk (a gap) reports a problem, as a finding
+        // does.
         .filter(row -> row.first().status().isGap() && row.subjects().contains(finding.subject()))
         .anyMatch(
             row ->

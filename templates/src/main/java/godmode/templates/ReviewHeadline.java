@@ -24,11 +24,25 @@ import java.util.stream.Collectors;
  * A review in a dozen words, for the summary and the session log. What nobody decided reads {@code
  * not decided}; what does not apply or is not known reads {@code -}.
  *
+ * @param system the name of the reviewed system
+ * @param topology the kind of topology that the design record states
  * @param nodes the clusters of more than one node with their sizes
  * @param cap {@code CP}, {@code AP} or {@code mixed}
+ * @param pacelc the PACELC class, such as {@code PC/EC}
+ * @param consistency the required consistency level, such as {@code linearizable}
  * @param operations how many operations are documented
+ * @param consensus the consensus protocol
  * @param quorum such as {@code 2 of 3}
+ * @param sharding the sharding strategy, such as {@code hash}
+ * @param partitionKey the shard key
  * @param shards how many shards there are
+ * @param conflicts the strategies that resolve conflicting writes
+ * @param leader the mechanisms of leader election
+ * @param fencing whether all leaders and locks that need a fencing token have one: {@code yes} or
+ *     {@code no}
+ * @param verdict the overall result of the review, in words
+ * @param passed how many checklist items pass
+ * @param applicable how many checklist items apply to the system
  */
 public record ReviewHeadline(
     String system,
@@ -85,6 +99,7 @@ public record ReviewHeadline(
         decided(design.fact(Attributes.CONSENSUS_PROTOCOL)),
         quorum(review, design),
         sharding,
+        // Without sharding there is no shard key, and all data forms one shard.
         sharding.equals("none") ? NONE : decided(design.fact(Attributes.SHARDING_KEY)),
         review.declared().text("sharding.shards").orElse(sharding.equals("none") ? "1" : NONE),
         conflicts(data),
@@ -99,8 +114,9 @@ public record ReviewHeadline(
     return consistency.contradictions().isEmpty() ? level.orElse(NOT_DECIDED) : CONTRADICTION;
   }
 
-  private static String tradeOffLabel(SystemTradeOff tradeOff, Optional<String> word) {
-    return word.orElse(tradeOff.usesNetwork() ? UNKNOWN : NONE);
+  /** The CAP or PACELC class. It does not apply to a deployment without connections and stores. */
+  private static String tradeOffLabel(SystemTradeOff tradeOff, Optional<String> tradeOffClass) {
+    return tradeOffClass.orElse(tradeOff.usesNetwork() ? UNKNOWN : NONE);
   }
 
   private static String decided(Fact<?> fact) {
@@ -117,16 +133,17 @@ public record ReviewHeadline(
     return cluster
         .fact(Attributes.MEMBERS)
         .value()
-        .filter(n -> n > 1)
-        .map(n -> cluster.id() + " " + n);
+        .filter(members -> members > 1)
+        .map(members -> cluster.id() + " " + members);
   }
 
   /** The CAP or PACELC class; "-" if no data has replicas, and "not decided" if it is open. */
-  private static String consistencyLabel(SystemConsistency consistency, Optional<String> word) {
+  private static String consistencyLabel(
+      SystemConsistency consistency, Optional<String> tradeOffClass) {
     if (!consistency.contradictions().isEmpty()) {
       return CONTRADICTION;
     }
-    return word.orElse(consistency.isSingle() ? NONE : NOT_DECIDED);
+    return tradeOffClass.orElse(consistency.isSingle() ? NONE : NOT_DECIDED);
   }
 
   private static String quorum(Review review, Design design) {
@@ -143,12 +160,14 @@ public record ReviewHeadline(
     Map<String, String> quorums = new LinkedHashMap<>();
     for (Cluster cluster : design.clusters()) {
       Replication replication = FailureModel.of(design, cluster).replication();
+      // A single voter has nobody to agree with, so its quorum is not worth showing.
       Optional<Integer> voters = replication.voters().value().filter(n -> n > 1);
       Optional<Integer> votesNeeded = replication.votesNeeded().value();
       if (voters.isPresent() && votesNeeded.isPresent()) {
         quorums.put(cluster.id(), votesNeeded.get() + " of " + voters.get());
       }
     }
+    // The cluster is named only where there are several quorums to tell apart.
     return quorums.isEmpty()
         ? NONE
         : quorums.entrySet().stream()
@@ -196,6 +215,7 @@ public record ReviewHeadline(
     if (tokens.isEmpty()) {
       return NONE;
     }
+    // The value "none" states that the lock or leader has no fencing token.
     if (tokens.stream().anyMatch(token -> token.value().filter("none"::equals).isPresent())) {
       return "no";
     }
@@ -212,7 +232,9 @@ public record ReviewHeadline(
             .isPresent();
   }
 
-  /** The guards of one kind, in the order of the design. */
+  /**
+   * The guards (locks, leader elections or scheduled jobs) of one kind, in the order of the design.
+   */
   public static List<MutualExclusionGuard> guards(Design design, MutualExclusionKind kind) {
     return design.guards().stream().filter(guard -> guard.kind() == kind).toList();
   }

@@ -19,6 +19,8 @@ import java.util.Optional;
 
 /** Selects the facts of a design that one section of the review, such as consensus, depends on. */
 final class SectionFacts {
+
+  /** The facts shown for a guard, which is a lock, a leader election or a scheduled job. */
   private static final List<Attribute<?>> GUARD_ATTRIBUTES =
       List.of(
           Attributes.MECHANISM,
@@ -28,6 +30,8 @@ final class SectionFacts {
 
   private final Review review;
   private final Design design;
+
+  /** The design of the one environment whose facts are selected. */
   private final List<FactRow> rows = new ArrayList<>();
 
   private SectionFacts(Review review, Design design) {
@@ -90,6 +94,7 @@ final class SectionFacts {
     if (voters.isEmpty() || votesNeeded.isEmpty()) {
       return;
     }
+    // A product can be configured to need another number of votes than a majority.
     String noun = votesNeeded.get() == Majority.of(voters.get()) ? "majority " : "quorum ";
     String tolerated = ValueFormat.count(Math.max(0, voters.get() - votesNeeded.get()), "failure");
     rows.add(
@@ -151,6 +156,10 @@ final class SectionFacts {
     }
   }
 
+  /**
+   * Adds a row that names the component which uses the guard, with the first place where it was
+   * detected.
+   */
   private void addDetectionSite(MutualExclusionGuard guard) {
     Topology topology = review.topology();
     topology.guards().stream()

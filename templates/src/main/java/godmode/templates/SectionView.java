@@ -13,9 +13,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The facts, results and open decisions of one part of the design.
+ * The facts, results and open decisions of one section of the review, such as consensus.
  *
+ * @param part the section
  * @param facts in the order in which they are read
+ * @param checklist the results of the checklist items that the section covers
+ * @param findings the findings for these items
+ * @param open the decisions that these items need and nobody has made yet
  */
 public record SectionView(
     ReviewSection part,

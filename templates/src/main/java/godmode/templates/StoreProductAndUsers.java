@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a store is and who uses it, as far as the files or a correction of the map say so. */
+/**
+ * What a store is and who uses it, according to the repository's files and to the corrections of
+ * the topology that people wrote into the design record.
+ */
 public final class StoreProductAndUsers {
 
   /** Matches component names such as {@code e2e} and {@code api-tests}, but not {@code contest}. */
@@ -25,6 +28,8 @@ public final class StoreProductAndUsers {
 
   private final Topology topology;
   private final ReviewedStore store;
+
+  /** The store as a component of the topology. */
   private final Component component;
 
   public StoreProductAndUsers(Review review, ReviewedStore store) {
@@ -43,6 +48,8 @@ public final class StoreProductAndUsers {
         .cluster()
         .technology()
         .map(Technology::name)
+        // STATED means that a file names the product; otherwise it was inferred, as from the
+        // protocol.
         .map(
             name ->
                 component.recognized() == InferenceLevel.STATED ? name : name + suffixIfInferred)
@@ -80,7 +87,7 @@ public final class StoreProductAndUsers {
     return store.users().stream().filter(id -> servesUsers(id) && onlyStartsAfter(id)).toList();
   }
 
-  /** Whether only a correction of the map makes a component its user. */
+  /** Whether only the design record, and no other file, connects a component to the store. */
   public boolean isDeclaredUser(String user) {
     return connections(user)
         .flatMap(it -> it.detectionSites().stream())
@@ -97,6 +104,7 @@ public final class StoreProductAndUsers {
     return connections(user)
         // A dependency without a protocol is only a start order, such as depends_on.
         .filter(it -> it.kind() != ConnectionKind.DEPENDENCY || !it.protocol().isEmpty())
+        // The places that hold the address are reported by address().
         .flatMap(
             it ->
                 it.detectionSites().stream()
@@ -116,13 +124,20 @@ public final class StoreProductAndUsers {
         .filter(it -> it.source().equals(user) && it.target().equals(store.id()));
   }
 
+  /**
+   * Whether all links from a component to the store are dependencies without a protocol, which only
+   * state a start order, as {@code depends_on} does.
+   */
   private boolean onlyStartsAfter(String id) {
     return store.design().linksTo(store.id()).stream()
         .filter(link -> link.source().equals(id))
         .allMatch(link -> link.kind() == ConnectionKind.DEPENDENCY && link.protocol().isEmpty());
   }
 
-  /** Tests and dashboards do no work for users. */
+  /**
+   * Whether a component works for end users. Tests do not, nor do the observing types: logging,
+   * metrics, tracing and dashboards.
+   */
   private boolean servesUsers(String id) {
     return !TEST_NAME.matcher(id).find()
         && topology.component(id).filter(it -> !it.type().observes()).isPresent();

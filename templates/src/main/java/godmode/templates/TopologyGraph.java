@@ -59,6 +59,8 @@ public record TopologyGraph(List<Box> boxes, List<Arrow> arrows, boolean isLarge
   /**
    * The connections from one box to another.
    *
+   * @param source the id of the box at which the arrow starts
+   * @param target the id of the box at which it ends
    * @param background whether it is a connection that most components share
    */
   public record Arrow(
@@ -81,14 +83,18 @@ public record TopologyGraph(List<Box> boxes, List<Arrow> arrows, boolean isLarge
   public static TopologyGraph of(Topology topology) {
     boolean isLarge = topology.components().size() > LARGE;
     List<Connection> drawableConnections =
+        // An arrow needs two different components that are both in the diagram.
         topology.connections().stream()
             .filter(c -> topology.component(c.source()).isPresent())
             .filter(c -> topology.component(c.target()).isPresent())
             .filter(c -> !c.source().equals(c.target()))
             .toList();
-    Map<String, String> owners = isLarge ? owners(topology, drawableConnections) : Map.of();
+    Map<String, String> ownerIdsByStore =
+        isLarge ? owners(topology, drawableConnections) : Map.of();
     return new TopologyGraph(
-        boxes(topology, owners), arrows(drawableConnections, owners, isLarge), isLarge);
+        boxes(topology, ownerIdsByStore),
+        arrows(drawableConnections, ownerIdsByStore, isLarge),
+        isLarge);
   }
 
   /**
@@ -99,44 +105,45 @@ public record TopologyGraph(List<Box> boxes, List<Arrow> arrows, boolean isLarge
     Set<String> callers = new HashSet<>();
     for (Connection connection : connections) {
       callers.add(connection.source());
+      // Monitoring or administering a store does not make a component its user.
       if (!BACKGROUND.contains(connection.kind())) {
         usersByTarget
             .computeIfAbsent(connection.target(), unused -> new LinkedHashSet<>())
             .add(connection.source());
       }
     }
-    Map<String, String> owners = new LinkedHashMap<>();
+    Map<String, String> ownerIdsByStore = new LinkedHashMap<>();
     for (Component component : topology.components()) {
       Set<String> users = usersByTarget.getOrDefault(component.id(), Set.of());
       if (component.type().keepsState() && users.size() == 1 && !callers.contains(component.id())) {
-        owners.put(component.id(), users.iterator().next());
+        ownerIdsByStore.put(component.id(), users.iterator().next());
       }
     }
-    return owners;
+    return ownerIdsByStore;
   }
 
-  private static List<Box> boxes(Topology topology, Map<String, String> owners) {
+  private static List<Box> boxes(Topology topology, Map<String, String> ownerIdsByStore) {
     return topology.components().stream()
-        .filter(component -> !owners.containsKey(component.id()))
+        .filter(component -> !ownerIdsByStore.containsKey(component.id()))
         .map(
             component ->
                 new Box(
                     component,
                     topology.components().stream()
-                        .filter(c -> component.id().equals(owners.get(c.id())))
+                        .filter(c -> component.id().equals(ownerIdsByStore.get(c.id())))
                         .toList()))
         .toList();
   }
 
   private static List<Arrow> arrows(
-      List<Connection> connections, Map<String, String> owners, boolean isLarge) {
+      List<Connection> connections, Map<String, String> ownerIdsByStore, boolean isLarge) {
     // The key holds the source box, the target box, and whether the arrow is in the background.
     Map<List<Object>, List<Connection>> connectionsByArrow = new LinkedHashMap<>();
     for (Connection connection : connections) {
       String target = connection.target();
       // A store inside the box of its owner needs no arrow from it.
-      if (!connection.source().equals(owners.get(target))) {
-        String targetBox = owners.getOrDefault(target, target);
+      if (!connection.source().equals(ownerIdsByStore.get(target))) {
+        String targetBox = ownerIdsByStore.getOrDefault(target, target);
         boolean isBackground = isLarge && BACKGROUND.contains(connection.kind());
         connectionsByArrow
             .computeIfAbsent(

@@ -98,6 +98,7 @@ public final class UntrustedTextEscaper {
    */
   public static String tsv(String text) {
     String value = line(text.replace("\\", "\\\\"));
+    // A lone sign, such as the "-" of an empty cell, is no formula.
     boolean looksLikeFormula = value.length() > 1 && "=+-@".indexOf(value.charAt(0)) >= 0;
     return looksLikeFormula ? "'" + value : value;
   }

@@ -23,6 +23,8 @@ public final class ChaosFiles {
   private static final String TOXIPROXY = "toxiproxy";
 
   private final Topology topology;
+
+  /** The experiments by their slug, the unique name under which the script runs them. */
   private final Map<String, Experiment> experiments = new LinkedHashMap<>();
 
   private ChaosFiles(Review review) {
@@ -54,14 +56,19 @@ public final class ChaosFiles {
     return named;
   }
 
-  /** The script and its manifests; nothing where there is nothing to try. */
-  public static List<File> of(Review review, String name) {
+  /**
+   * The script and its manifests; nothing where there is nothing to try.
+   *
+   * @param fileBaseName the system's name, as the names of all its files begin with it
+   */
+  public static List<File> of(Review review, String fileBaseName) {
     ChaosFiles chaosFiles = new ChaosFiles(review);
     List<File> files = new ArrayList<>();
     if (!chaosFiles.experiments.isEmpty()) {
-      files.add(new File("-chaos.sh", chaosFiles.script(name)));
+      files.add(new File("-chaos.sh", chaosFiles.script(fileBaseName)));
       chaosFiles.experiments.forEach(
           (slug, experiment) -> {
+            // Chaos Mesh runs only in Kubernetes.
             if (experiment.target().platform() == Experiment.Platform.KUBERNETES) {
               files.add(
                   new File("-chaos/" + slug + ".yaml", ChaosMeshManifest.of(slug, experiment)));
@@ -71,7 +78,7 @@ public final class ChaosFiles {
     return files;
   }
 
-  private String script(String name) {
+  private String script(String fileBaseName) {
     StringBuilder script = new StringBuilder(head("chaos-head.sh"));
     script.append("\nlist() {\n");
     experiments.forEach(
@@ -93,6 +100,7 @@ public final class ChaosFiles {
               .append("    ")
               .append(ShellQuoting.comment("must hold: " + experiment.mustHold()))
               .append('\n');
+          // Only an experiment that destroys data has a warning, and it needs the user's consent.
           experiment
               .warning()
               .ifPresent(
@@ -101,7 +109,7 @@ public final class ChaosFiles {
                           .append("    [ \"${DESTROY_DATA:-}\" = yes ] || { printf '%s\\n' ")
                           .append(ShellQuoting.word(text + " Set DESTROY_DATA=yes to run it."))
                           .append(" >&2; exit 2; }\n"));
-          commandLines(slug, experiment, name)
+          commandLines(slug, experiment, fileBaseName)
               .forEach(line -> script.append("    ").append(line).append('\n'));
           script.append("    ;;\n");
         });
@@ -111,7 +119,8 @@ public final class ChaosFiles {
         .toString();
   }
 
-  private List<String> commandLines(String slug, Experiment experiment, String name) {
+  private List<String> commandLines(String slug, Experiment experiment, String fileBaseName) {
+    // Without a known command for the fault, the script fails with the explanation.
     if (experiment.command().isEmpty()) {
       return List.of("fail " + ShellQuoting.word(experiment.lackOfCommand()));
     }
@@ -120,7 +129,7 @@ public final class ChaosFiles {
       case KUBERNETES ->
           List.of(
               "mesh "
-                  + ShellQuoting.word(name + "-chaos/" + slug + ".yaml")
+                  + ShellQuoting.word(fileBaseName + "-chaos/" + slug + ".yaml")
                   + " "
                   + ShellQuoting.word(experiment.target().id())
                   + " "
@@ -150,6 +159,7 @@ public final class ChaosFiles {
     };
   }
 
+  /** The Compose service that runs Toxiproxy, which can add latency; empty if there is none. */
   private Optional<String> proxy() {
     return topology.components().stream()
         .filter(component -> component.runs(TOXIPROXY))
@@ -158,10 +168,10 @@ public final class ChaosFiles {
   }
 
   /** The part of a script that is the same for every system, and can be read by a linter. */
-  static String head(String name) {
-    try (InputStream in = ChaosFiles.class.getResourceAsStream(name)) {
+  static String head(String fileBaseName) {
+    try (InputStream in = ChaosFiles.class.getResourceAsStream(fileBaseName)) {
       if (in == null) {
-        throw new IllegalStateException(name + " is missing from the program");
+        throw new IllegalStateException(fileBaseName + " is missing from the program");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException defect) {

@@ -23,7 +23,9 @@ public final class HealthCheckScript {
   /**
    * A command that is run inside a container of a technology. It holds no text of the repository.
    *
+   * @param technology the id of the product that it checks, such as {@code kafka}
    * @param how the function of {@code check-head.sh} that runs it: {@code shows} or {@code silent}
+   * @param title the heading under which the script prints its result
    */
   private record Probe(String technology, String how, String title, String command) {}
 
@@ -38,6 +40,7 @@ public final class HealthCheckScript {
     List<String> probeCalls = new ArrayList<>();
     List<Probe> probes = probes();
     for (Component component : topology.components()) {
+      // This type stands for the people who use the system, so there is no process to check.
       if (component.type() == ComponentType.USER) {
         continue;
       }
@@ -50,10 +53,10 @@ public final class HealthCheckScript {
             .append('\n');
         continue;
       }
-      for (String part : parts(component, platform)) {
-        script.append(platform).append("_runs ").append(ShellQuoting.word(part)).append('\n');
+      for (String workload : workloadNames(component, platform)) {
+        script.append(platform).append("_runs ").append(ShellQuoting.word(workload)).append('\n');
       }
-      String firstPart = ShellQuoting.word(parts(component, platform).get(0));
+      String firstWorkload = ShellQuoting.word(workloadNames(component, platform).get(0));
       probes.stream()
           .filter(probe -> component.runs(probe.technology()))
           .forEach(
@@ -63,7 +66,7 @@ public final class HealthCheckScript {
                           " ",
                           probe.how(),
                           platform,
-                          firstPart,
+                          firstWorkload,
                           ShellQuoting.word(probe.title()),
                           probe.command())));
     }
@@ -76,6 +79,7 @@ public final class HealthCheckScript {
   private static String platformOf(Component component) {
     List<SourceFileKind> platforms =
         component.platforms().values().stream().flatMap(List::stream).distinct().toList();
+    // CLUSTER files are Kubernetes manifests, Helm charts and overlays.
     if (platforms.contains(SourceFileKind.CLUSTER)) {
       return "kube";
     }
@@ -83,7 +87,7 @@ public final class HealthCheckScript {
   }
 
   /** The names to check: Compose has a service for each member, Kubernetes one workload for all. */
-  private static List<String> parts(Component component, String platform) {
+  private static List<String> workloadNames(Component component, String platform) {
     return component.members().isEmpty() || platform.equals("kube")
         ? List.of(component.id())
         : component.members();

@@ -33,10 +33,16 @@ final class Decisions {
   private static final Set<String> GUARD_TOPICS = Set.of("locks", "leaders");
 
   private final Review review;
+
+  /** The contents of the design record, the file in which users write their decisions. */
   private final DeclaredValues declared;
+
   private final DecisionContext context;
   private final DecisionRuleResults ruleResults;
+
+  /** The relative path from the generated document to the repository root, for links. */
   private final String pathToRoot;
+
   private final List<Recommendation> recommendations;
 
   private Decisions(Review review, String pathToRoot) {
@@ -77,6 +83,7 @@ final class Decisions {
     }
     recordedDecision("survival", "Tolerated failures", "survives", phrases.survival())
         .ifPresent(decisions::add);
+    // The arguments are the slug, the title, the path in the design record, and the chosen option.
     recordedDecision(
             "consensus", "Consensus", "consensus", phrases.consensus() + kafkaMetadataNote())
         .map(
@@ -119,6 +126,7 @@ final class Decisions {
             .filter(cluster -> cluster.runs("kafka") && context.isReplicated(cluster))
             .map(Cluster::id)
             .toList();
+    // The note qualifies the chosen protocol, so it needs one.
     return kafkaClusters.isEmpty() || declared.text("consensus.protocol").isEmpty()
         ? ""
         : "; in "
@@ -160,9 +168,15 @@ final class Decisions {
             .map(field -> DecisionOrigin.of(declared, field))
             .distinct()
             .toList();
+    // A decision counts as defaulted only if every field is a proposal that the user accepted
+    // unchanged.
     return origins.equals(List.of(DecisionOrigin.PROPOSAL)) ? Status.DEFAULTED : Status.ACCEPTED;
   }
 
+  /**
+   * Adds the rules of these checklist items that checked one of the subjects, or any subject if the
+   * list is empty.
+   */
   private Decision withRules(Decision decision, List<String> subjects, ChecklistItem... items) {
     return new Decision(
         decision.slug(),
@@ -266,9 +280,12 @@ final class Decisions {
     return options;
   }
 
+  /** Lists the recommendation as the option that was taken, then its alternatives as not taken. */
   private static List<Option> options(Recommendation recommendation) {
     List<Option> options = new ArrayList<>();
-    options.add(new Option(recommendation.choice(), "", true));
+    boolean isTaken = true;
+    String noConsequence = "";
+    options.add(new Option(recommendation.choice(), noConsequence, isTaken));
     recommendation
         .rejected()
         .forEach(
@@ -281,6 +298,8 @@ final class Decisions {
     Optional<String> chosen = declared.text(path + ".chosen");
     List<String> subjects = new ArrayList<>(List.of(recommendation.subject()));
     context.storesOf(recommendation.subject()).forEach(store -> subjects.add(store.id()));
+    // The record may name a choice for the recommendation, which then replaces it, even if it
+    // differs.
     return new Decision(
         slugOf(recommendation.name()),
         DecisionPhrases.sentence(recommendation.topic()) + " of " + recommendation.subject(),
@@ -305,6 +324,8 @@ final class Decisions {
   private List<String> deciders(String path) {
     Set<String> deciders = new TreeSet<>();
     for (String field : declared.keys("decided")) {
+      // The record's "decided" section has a note for each field, with who decided it and on which
+      // date.
       if (field.equals(path) || field.startsWith(path + ".")) {
         String notePrefix = "decided." + DesignRecordKey.key(field) + ".";
         declared
