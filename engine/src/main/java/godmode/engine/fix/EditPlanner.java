@@ -31,7 +31,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 
-/** Proposes edits for the changes of a fix. Whether they work is for {@link Verification}. */
+/**
+ * Proposes edits for the changes of a fix. Whether they work is for {@link Verification}.
+ *
+ * <p>A <em>target</em> is one change with the components that it applies to, and its <em>sites</em>
+ * are the places that the old value comes from. A value that is written as a reference, such as
+ * {@code ${REPLICAS}}, can have several <em>definitions</em>. A <em>splice</em> replaces a range of
+ * text, and an <em>addition</em> adds, moves or removes lines.
+ */
 final class EditPlanner {
 
   /** In place of the index of one definition, selects all of them. */
@@ -51,6 +58,7 @@ final class EditPlanner {
    * A new value for a setting that the repository already sets.
    *
    * @param definitions the places that define the old value, the one with highest precedence first
+   * @param key the name of the setting
    */
   private record Replacement(List<Definition> definitions, String value, String key) {}
 
@@ -72,6 +80,8 @@ final class EditPlanner {
     final Set<SourceLocation> replacedLines = new HashSet<>();
 
     final Set<NewManifest> newManifests = new LinkedHashSet<>();
+
+    /** Whether a replaced value may be read by other settings, too. */
     boolean changesSharedValue;
   }
 
@@ -127,7 +137,7 @@ final class EditPlanner {
     Fix fix = withCautions(finding.remedy(), cautions);
     Set<String> scope = Verification.scope(finding, review);
     return alternatives.stream()
-        .map(it -> new Candidate(it, fix, scope, draft.changesSharedValue, 0))
+        .map(it -> new Candidate(it, fix, scope, draft.changesSharedValue, /* followUps= */ 0))
         .toList();
   }
 
@@ -187,6 +197,7 @@ final class EditPlanner {
     if (file.endsWith(".java")) {
       throw new EditRefused("the value is set in Java code");
     }
+    // A path with ".tgz/" leads into a packaged Helm chart.
     if (file.contains(".tgz/")
         || review
             .review()
@@ -201,12 +212,16 @@ final class EditPlanner {
     if (target.attribute().equals(Attributes.LIVENESS_PATH)) {
       LivenessEndpoint.requireReachable(finding.component(), review.review(), snapshot);
     }
+    // A limit, such as a timeout or a pool size, is no fact of a component, so the target has no
+    // sites for it.
     if (target.change().isOfLimit()) {
       draft.additions.addAll(LimitSettings.additions(target.change()));
       LimitSettings.sites(target.change(), review.review())
           .forEach(site -> replace(target, site, target.value(), draft));
       return;
     }
+    // An argument of a Terraform or CloudFormation resource is added if the place is the resource,
+    // and replaced if the place is its value.
     if (ResourceArguments.isArgument(target.change())) {
       for (SourceLocation at : target.change().places()) {
         ResourceArguments.addition(target.change(), at, snapshot)
@@ -234,6 +249,8 @@ final class EditPlanner {
         || draft.additions.addAll(StructuralEdits.of(target, finding, snapshot))) {
       return;
     }
+    // Defaults are not written anywhere: neither a product's, nor a cloud provider's, whose site is
+    // the whole resource.
     List<Site> writtenSites =
         target.sites().stream()
             .filter(
@@ -269,6 +286,7 @@ final class EditPlanner {
 
   /** Whether a template takes the value from a values file. */
   private static boolean isInValues(Site site) {
+    // The two locations differ only if a Helm template copies the text from a values file.
     return !site.at().written().equals(site.at().withoutOrigins());
   }
 
@@ -279,19 +297,23 @@ final class EditPlanner {
   /** Finds the text of the value that is to be replaced. */
   private Span token(Target target, Site site) {
     Class<?> type = target.attribute().type();
+    // The value of a product's setting, or a count, is written as it was read. Other values are
+    // translated, so their text may differ.
     boolean needsExactMatch = target.attribute().isSetting() || type == Integer.class;
     SourceLocation at = site.at().written();
     String text = snapshot.text(at.file());
     String key = key(target, site);
     // In a values file, the key has another name than the setting.
     Optional<Span> token =
-        isInValues(site) ? ValueFinder.find(text, at, "", site.value(), true) : Optional.empty();
+        isInValues(site)
+            ? ValueFinder.find(text, at, /* key= */ "", site.value(), /* mustSpellValue= */ true)
+            : Optional.empty();
     if (token.isEmpty()) {
       token = ValueFinder.find(text, at, key, site.value(), needsExactMatch);
     }
     // Kafka producers call this setting "acks".
     if (token.isEmpty() && target.attribute().equals(Attributes.ACKNOWLEDGED_BY)) {
-      token = ValueFinder.find(text, at, "acks", site.value(), false);
+      token = ValueFinder.find(text, at, "acks", site.value(), /* mustSpellValue= */ false);
     }
     if (token.isEmpty() && YamlSource.isYaml(at.file())) { // a command on several lines
       YamlSource yaml = YamlSource.at(text, at);
@@ -308,6 +330,7 @@ final class EditPlanner {
       Replacement replacement, Set<SourceLocation> replacedLines, List<Replacement> replacements) {
     Definition strongest = replacement.definitions().get(0);
     for (SourceLocation use : strongest.uses()) {
+      // Another use is harmless if this fix replaces it as well, or if it sets the same key.
       if (strongest.uses().size() > 1
           && !replacedLines.contains(use)
           && replacements.stream().noneMatch(it -> references.sets(use, it.key()))) {
@@ -380,6 +403,8 @@ final class EditPlanner {
     String file = addition.at().file();
     List<Splice> splices = new ArrayList<>();
     for (NewText edited : addition.edit().apply(state.text(file))) {
+      // An addition that returns the text of another file creates that file, which the
+      // kustomizations must then list.
       if (!edited.file().equals(file)) {
         NewManifest created = new NewManifest(file, edited.file());
         draft.newManifests.add(created);

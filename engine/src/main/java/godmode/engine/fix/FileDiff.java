@@ -93,7 +93,8 @@ final class FileDiff {
       copiedLineCount = Math.min(lastLine + 1, oldLines.size());
     }
     newLines.addAll(oldLines.subList(copiedLineCount, oldLines.size()));
-    // A carriage return by itself ends a line in reports, but not in a diff.
+    // A carriage return by itself ends a line in reports, but not in a diff. The scan that reports
+    // use would then have other line numbers, so the lines are scanned again.
     this.oldSecrets = old.hasLoneReturn ? scan(this.oldLines) : secrets.of(file);
     runs.forEach(this::findAddedSecrets);
   }
@@ -151,6 +152,7 @@ final class FileDiff {
     while (prefixLength < shorter && oldText.charAt(prefixLength) == newText.charAt(prefixLength)) {
       prefixLength++;
     }
+    // Moves back to the start of the word, unless the edit only appends to the old text.
     while (prefixLength > 0
         && prefixLength < oldText.length()
         && isInWord(oldText.charAt(prefixLength - 1))) {
@@ -255,8 +257,12 @@ final class FileDiff {
     return parts;
   }
 
-  /** A patch starts with the file's byte order mark, which the scanned text does not have. */
+  /**
+   * The secret characters of the old line with this index. A patch starts with the file's byte
+   * order mark, which the scanned text does not have.
+   */
   private BitSet hiddenBefore(int index) {
+    // The column -1 means that no finding points into the line.
     BitSet hidden = oldSecrets.hidden(index, -1);
     if (index > 0 || !oldLines.get(0).startsWith("\uFEFF")) {
       return hidden;
@@ -266,6 +272,7 @@ final class FileDiff {
     return shifted;
   }
 
+  /** The secret characters of the added line with this index in the new text. */
   private BitSet hiddenAfter(int index) {
     return Objects.requireNonNull(hiddenInAdded.get(index));
   }
@@ -328,6 +335,13 @@ final class FileDiff {
     return joined;
   }
 
+  /**
+   * Counts the lines of context, which end before the first secret.
+   *
+   * @param from the index of the old line next to the run
+   * @param step -1 to go up, 1 to go down
+   * @param available how many lines in that direction belong to no other hunk
+   */
   private int contextLineCount(int from, int step, int available) {
     int count = 0;
     while (count < Math.min(CONTEXT_LINES, available) && !isSecret(from + count * step)) {

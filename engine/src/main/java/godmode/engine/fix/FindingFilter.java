@@ -22,6 +22,10 @@ public final class FindingFilter {
   /**
    * The findings that a review shows, or those of the named rules.
    *
+   * @param rules the rule names that the user gave; empty for all findings that a review shows
+   * @param environment limits the findings to this environment and its variants, as {@code default}
+   *     includes {@code default/compose}
+   * @param preview whether rules that are not yet stable count, too
    * @throws UserError if a rule or the environment does not exist
    */
   public static Predicate<Finding> of(
@@ -43,7 +47,11 @@ public final class FindingFilter {
               + String.join(", ", environments.stream().map(Environment::name).toList()));
     }
     MergeCheck.Options options =
-        new MergeCheck.Options(Optional.empty(), Optional.empty(), Optional.empty(), preview);
+        new MergeCheck.Options(
+            /* failOn= */ Optional.empty(),
+            /* baseline= */ Optional.empty(),
+            /* since= */ Optional.empty(),
+            preview);
     Set<FindingKey> shown =
         MergeCheck.of(session, session.review(), options)
             .gate()

@@ -125,6 +125,7 @@ public final class Fixer {
               .toList());
       verifier.keepIndependent();
       verifier.run(Integer.MAX_VALUE);
+      // Nothing was left to try in this round.
       if (verifier.verified().isEmpty() && verifier.refusals().isEmpty()) {
         return new Result(List.copyOf(accepted), List.copyOf(refusals.values()));
       }
@@ -138,20 +139,27 @@ public final class Fixer {
           .keySet()
           .removeIf(
               it -> fixedComponents.contains(it.component()) || fixedRules.contains(it.rule()));
+      // A refusal is dropped once another edit has resolved its finding.
       refusals.values().removeIf(it -> !planner.review().has(it.finding()));
     }
   }
 
-  /** Applies the edits of one round that are accepted, and returns their findings. */
+  /**
+   * Applies the edits of one round that are accepted, and returns their findings.
+   *
+   * @param offered receives the findings whose edit {@code accepts} was asked about
+   */
   private List<Finding> offer(
       List<Verified> round, Predicate<Proposal> accepts, Set<FindingKey> offered) {
     Batch batch = new Batch();
     List<Finding> fixed = new ArrayList<>();
     for (Verified edit : round) {
       Finding finding = edit.proposal().patch().finding();
-      // An edit that has come to depend on an accepted one is planned again in the next round.
+      // The footprint is the text, files and components that an edit can affect. An edit whose
+      // footprint overlaps that of an accepted one is planned again in the next round.
       if (batch.accepts(edit.footprint())) {
         offered.add(FindingKey.of(finding));
+        // tryAdd repeats the check above, so it succeeds here.
         if (accepts.test(edit.proposal()) && batch.tryAdd(edit.footprint())) {
           accepted.add(edit.proposal());
           fixed.add(finding);

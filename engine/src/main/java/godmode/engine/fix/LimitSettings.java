@@ -48,7 +48,10 @@ final class LimitSettings {
                 detected.wiring() instanceof Limit limit ? Stream.of(limit) : Stream.empty());
   }
 
-  /** The places where the files set the limit of a change, or the overflow of its pool. */
+  /**
+   * The places where the files set the limit of a change, or the overflow of its pool: the extra
+   * connections that it may open, such as SQLAlchemy's {@code max_overflow}.
+   */
   static List<Site> sites(Fix.Change change, Review review) {
     return limits(review)
         .map(Limit::setting)

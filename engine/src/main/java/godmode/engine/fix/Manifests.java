@@ -59,11 +59,12 @@ final class Manifests {
   /**
    * What stands in the way of a new budget.
    *
-   * @param tooOld why the cluster may lack {@code policy/v1}
+   * @param tooOld why the cluster may lack {@code policy/v1}; empty if nothing suggests that
    * @param fileByLine the file of each stripped line of the existing budgets
    */
   private record Budgets(Optional<String> tooOld, Map<String, String> fileByLine) {}
 
+  /** The README files that describe a cluster with one node. */
   private record SingleNodeReadmes(List<SourceFile> all) {}
 
   private Manifests() {}

@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Finds the place and the spelling for a setting that no file has yet. */
+/**
+ * Finds the place and the spelling for a setting that no file has yet. A <em>site</em> is a place
+ * that a known value comes from, with the key that is written there.
+ */
 final class MissingSettings {
   /** Pseudo settings that describe the container. Nothing can be added beside them. */
   private static final Set<String> CONTAINER_PSEUDO_SETTINGS =
@@ -44,7 +47,10 @@ final class MissingSettings {
   /** The setting as the product names it, and its value. */
   private record Wanted(Technology technology, String key, String value) {}
 
-  /** Whether a value is the provider's default, which is reported at the resource. */
+  /**
+   * Whether a value is a cloud provider's default. No line sets it, so its site is the start of the
+   * Terraform or CloudFormation resource.
+   */
   boolean isDefault(Site site) {
     return ResourceEditor.isResource(snapshot.text(site.at().file()), site.at());
   }
@@ -65,6 +71,8 @@ final class MissingSettings {
           .map(at -> new Addition(at, text -> ResourceEditor.add(text, at, names, wanted.value())))
           .toList();
     }
+    // The orchestrator is detected at the object that runs the servers, which may be the custom
+    // resource of an operator.
     List<Addition> operatorAdditions =
         target.sites(Attributes.ORCHESTRATOR).stream()
             .map(Site::at)
@@ -81,10 +89,12 @@ final class MissingSettings {
             .flatMap(owner -> owner.facts().all().stream())
             .filter(fact -> fact.attribute().name().startsWith(attributePrefix))
             .flatMap(Target::sites)
+            // A site without a key is no written setting.
             .filter(
                 site -> !site.key().isEmpty() && !CONTAINER_PSEUDO_SETTINGS.contains(site.key()))
             .distinct()
             .toList();
+    // The pseudo setting "configuration" marks where the settings of each server begin.
     List<SourceLocation> servers =
         target.sites(Attribute.setting(wanted.technology().id(), "configuration")).stream()
             .filter(it -> !isDefault(it))
@@ -121,7 +131,7 @@ final class MissingSettings {
                     yaml ->
                         yaml.set(
                             path(configPath, wanted.key()),
-                            Literals.scalar(wanted.value(), false))));
+                            Literals.scalar(wanted.value(), /* isJson= */ false))));
   }
 
   /** A managed service has no files, and lists the argument of a setting as its other name. */
@@ -132,6 +142,10 @@ final class MissingSettings {
         .findFirst();
   }
 
+  /**
+   * The setting that a change names, or else the first one of the product that determines the
+   * changed attribute.
+   */
   private Optional<Wanted> wanted(Target target) {
     String name = target.attribute().name();
     // The attribute of a product's setting is named "technology:key".
@@ -169,6 +183,7 @@ final class MissingSettings {
    * @param at the first setting of a server, or the server itself if it has none
    */
   private Addition addition(Wanted wanted, SourceLocation at, List<Site> neighbors, Target target) {
+    // A key that starts with "spec." is a field of an operator's resource.
     if (wanted.key().startsWith("spec.")) {
       return Addition.ofYaml(
           at, yaml -> SettingInserter.nested(yaml, List.of(), wanted.key(), wanted.value()));
@@ -201,6 +216,7 @@ final class MissingSettings {
                         : SettingInserter.toContainer(currentText, place, setting));
     Setting setting = spelled(wanted, place, neighborKey.orElse(""), neighborsInFile, text);
     Optional<String> guessedVariable = variables(wanted).guess(neighborKey.orElse(""), text);
+    // A guess is needed only if the image is not known to read a variable for the setting.
     if (setting.variable().isPresent() || guessedVariable.isEmpty()) {
       return insert.apply(setting);
     }
@@ -214,6 +230,12 @@ final class MissingSettings {
                 + " in the server's configuration file instead.");
   }
 
+  /**
+   * The setting in each form that it may be written in: as a key, a variable and an option.
+   *
+   * @param neighbor the key that the new one will stand beside; empty if there is none
+   * @param text the text of the file
+   */
   private static Setting spelled(
       Wanted wanted, SourceLocation at, String neighbor, List<Site> neighborsInFile, String text) {
     SettingSyntax syntax = wanted.technology().spelling();
@@ -238,6 +260,7 @@ final class MissingSettings {
     if (syntax.parentKeys().isEmpty() || !YamlSource.isYaml(at.file())) {
       return wanted.key();
     }
+    // An alias that ends in the key is its full path, with the sections that it belongs to.
     String key =
         wanted.technology().setting(wanted.key()).stream()
             .flatMap(it -> it.aliases().stream())

@@ -64,7 +64,7 @@ record NewManifest(String manifest, String file) {
         .filter(it -> !isKustomization(it))
         .findFirst()
         .map(it -> "Deploy " + file + ", too: " + it.path() + " names only " + name(manifest) + ".")
-        .map(step -> new Addition.Caution(step, false));
+        .map(step -> new Addition.Caution(step, /* needsDecision= */ false));
   }
 
   private List<SourceFile> filesNamingManifest(EditedSnapshot snapshot) {

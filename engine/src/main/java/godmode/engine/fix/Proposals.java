@@ -58,6 +58,7 @@ final class Proposals {
                 effects),
             diffs.stream().flatMap(diff -> diff.edits().stream()).toList(),
             effects,
+            // The other findings that the edit resolves as well.
             verification.resolved(candidate.components()).stream()
                 .filter(it -> !FindingKey.of(it).equals(FindingKey.of(finding)))
                 .toList(),
@@ -69,10 +70,17 @@ final class Proposals {
         splicesByFile.keySet().stream().anyMatch(it -> snapshot.file(it).isEmpty()));
   }
 
-  /** Adds steps for the dangers of applying the edit that only the edited files reveal. */
+  /**
+   * Adds steps for the dangers of applying the edit that only the edited files reveal.
+   *
+   * @param transitions what the edit does to the running system, each with the steps that make it
+   *     safe
+   */
   private static Fix withDangers(Fix fix, List<Transition> transitions) {
     List<Transition> unmentioned =
         transitions.stream()
+            // A danger is already covered if the fix has all its steps. One without steps still
+            // needs its warning.
             .filter(it -> it.steps().isEmpty() || !fix.steps().containsAll(it.steps()))
             .toList();
     List<String> steps = new ArrayList<>(fix.steps());
@@ -80,7 +88,11 @@ final class Proposals {
     return fix.withSteps(steps);
   }
 
-  /** An edit that gives something up is never safe, whatever its rule says. */
+  /**
+   * An edit that gives something up is never safe, whatever its rule says.
+   *
+   * @param effects how the edit changes the results of the failure analysis
+   */
   static Fix withTradeOffs(Fix fix, List<Change> effects) {
     if (fix.applicability() != Fix.Applicability.SAFE
         || effects.stream().noneMatch(Proposals::givesSomethingUp)) {
@@ -90,6 +102,7 @@ final class Proposals {
   }
 
   private static boolean givesSomethingUp(Change effect) {
+    // A trade gains availability at the cost of acknowledged writes, or the reverse.
     return effect.direction() == ChangeDirection.WORSE || effect.isTrade();
   }
 }

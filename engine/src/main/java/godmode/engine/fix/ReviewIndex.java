@@ -19,7 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Look-ups in a review, so that the work for one finding does not grow with the system. */
+/**
+ * Look-ups in a review, so that the work for one finding does not grow with the system. A
+ * <em>subject</em> is what a rule judges, such as a service, a store or a topic. A <em>design</em>
+ * holds the subjects of one environment.
+ */
 final class ReviewIndex {
   /** What two findings of different reviews share if they are about the same thing. */
   record FindingKey(String rule, String component, String subject) {
@@ -38,11 +42,14 @@ final class ReviewIndex {
       new HashMap<>();
   private final Map<String, List<Finding>> findingsByComponent = new HashMap<>();
   private final Map<String, Set<String>> filesByComponent = new HashMap<>();
+
+  /** The ids of the stores that each store connects to, by its id. */
   private final Map<String, Set<String>> linkedStores = new HashMap<>();
 
   /** The pairs of a rule and a subject on which the rule could not decide. */
   private final Set<List<String>> undecided = new HashSet<>();
 
+  /** The risks of the failure analysis that are to be fixed, each in the form of a finding. */
   private final Map<FindingKey, RiskTasks.Task> risks = new LinkedHashMap<>();
 
   /** Indexes a review, and the risks of one of its deployments if that is given. */
@@ -54,6 +61,7 @@ final class ReviewIndex {
     this.review = review;
     for (Design design : review.designs()) {
       for (RuleSubject subject : design.subjects()) {
+        // A design lists itself as the subject of rules about the whole system.
         if (!(subject instanceof Design)) {
           Entry entry = new Entry(subjects.size(), design.environment(), subject);
           subjects.add(entry);
@@ -61,6 +69,7 @@ final class ReviewIndex {
         }
       }
       for (DependencyLink link : design.links()) {
+        // Clusters are the stores and brokers, as opposed to the user's own services.
         if (design.cluster(link.source()).isPresent()
             && design.cluster(link.target()).isPresent()) {
           linkedStores.computeIfAbsent(link.source(), it -> new HashSet<>()).add(link.target());

@@ -34,6 +34,7 @@ public final class RiskTasks {
   private static final String OUTAGE_ID_PREFIX = "outage:";
   private static final String FINDING_ID_PREFIX = "finding:";
 
+  /** The faults, from the most common to the rarest. */
   private static final List<Fault> ORDINARY_FIRST =
       List.of(Fault.MEMBER, Fault.NODE, Fault.MAINTENANCE, Fault.ZONE);
 
@@ -68,6 +69,8 @@ public final class RiskTasks {
       if (analysis.environment().equals(environment)) {
         Stream<Task> ranked =
             analysis.risks().stream()
+                // A risk that a finding explains has an id with this prefix, or the same fix as the
+                // finding.
                 .filter(
                     it ->
                         !it.id().startsWith(FINDING_ID_PREFIX)
@@ -99,6 +102,7 @@ public final class RiskTasks {
   private static Stream<String> unluckilyPlaced(SystemAnalysis analysis) {
     Design design = analysis.design();
     return analysis.impact().stream()
+        // An impact without a fault describes the component being down entirely.
         .filter(it -> it.fault().isEmpty() && it.effect() == Impact.Effect.STOPS)
         .map(Impact::component)
         .distinct()
@@ -145,7 +149,7 @@ public final class RiskTasks {
                       + ImpactWords.effect(
                           Impact.Effect.STOPS,
                           outage.likelihood() == Outage.Likelihood.CERTAIN,
-                          false)
+                          /* plural= */ false)
                       + ": "
                       + outage.because();
               return task(
@@ -157,6 +161,11 @@ public final class RiskTasks {
             });
   }
 
+  /**
+   * Builds the finding that stands for a risk.
+   *
+   * @param name the part of the rule name after the prefix, such as {@code replicas}
+   */
   private static Task task(
       String name, List<String> components, String message, Fix fix, SystemAnalysis analysis) {
     String firstComponent = components.get(0);
@@ -166,16 +175,16 @@ public final class RiskTasks {
             ChecklistItem.REPLICATION_TOPOLOGY,
             Severity.WARNING,
             Confidence.CERTAIN,
-            firstComponent,
-            firstComponent,
+            /* component= */ firstComponent,
+            /* subject= */ firstComponent,
             message,
-            "",
+            /* because= */ "",
             fix,
             List.of(analysis.environment()),
-            List.of(),
-            RULE_PREFIX + name + " " + firstComponent,
-            Optional.empty(),
-            List.of()),
+            /* supportingFacts= */ List.of(),
+            /* fingerprint= */ RULE_PREFIX + name + " " + firstComponent,
+            /* counterexample= */ Optional.empty(),
+            /* path= */ List.of()),
         components);
   }
 }

@@ -7,7 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Names the environment variable for a setting. Each image has its own. */
+/**
+ * Names the environment variable for a setting. Each image has its own.
+ *
+ * @param technology the catalog's entry for the product
+ * @param key the setting as the product names it
+ */
 record SettingVariables(Technology technology, String key) {
   /** Their images turn every variable into a setting. Others read only documented variables. */
   private static final Set<String> ACCEPTING_ANY_VARIABLE =
@@ -18,9 +23,10 @@ record SettingVariables(Technology technology, String key) {
    *
    * @param hasSettings whether the file already gives the server settings that the catalog knows
    * @param neighbor the key that the new one will stand beside
+   * @param fileText the text of the file that gets the variable
    */
   Optional<String> known(
-      Optional<String> image, boolean hasSettings, String neighbor, String text) {
+      Optional<String> image, boolean hasSettings, String neighbor, String fileText) {
     List<String> knownImages = technology.fingerprints().images();
     // Reduces "docker.io/library/redis:7" to "redis": no registry, tag or digest.
     Optional<String> imageName =
@@ -29,19 +35,20 @@ record SettingVariables(Technology technology, String key) {
         technology.id())) { // the catalog documents its first image
       return documented().filter(unused -> imageName.equals(knownImages.stream().findFirst()));
     }
+    // Bitnami's images are not custom: they follow the catalog's patterns for variables.
     boolean isCustom =
         imageName.filter(it -> !knownImages.contains(it) && !it.startsWith("bitnami")).isPresent();
     // An unknown image is trusted to read variables only if the file already sets some.
     return isCustom && !hasSettings
         ? Optional.empty()
-        : byPattern(neighbor, text).or(this::documented);
+        : byPattern(neighbor, fileText).or(this::documented);
   }
 
   /** For a server that has variables or nothing, and a setting for which no image documents one. */
-  Optional<String> guess(String neighbor, String text) {
+  Optional<String> guess(String neighbor, String fileText) {
     // The neighbor is an environment variable, or there is none.
     return neighbor.matches("[A-Z0-9_]*") && documented().isEmpty()
-        ? byPattern(neighbor, text)
+        ? byPattern(neighbor, fileText)
             .or(() -> technology.spelling().environment().stream().findFirst().map(this::fill))
         : Optional.empty();
   }
@@ -53,12 +60,12 @@ record SettingVariables(Technology technology, String key) {
   /**
    * Fills the catalog's pattern, such as {@code KAFKA_{KEY}}, that the neighbor or the file uses.
    */
-  private Optional<String> byPattern(String neighbor, String text) {
+  private Optional<String> byPattern(String neighbor, String fileText) {
     List<String> patterns = technology.spelling().environment();
     return patterns.stream()
         .filter(it -> neighbor.startsWith(prefixOf(it)))
         .findFirst()
-        .or(() -> patterns.stream().filter(it -> text.contains(prefixOf(it))).findFirst())
+        .or(() -> patterns.stream().filter(it -> fileText.contains(prefixOf(it))).findFirst())
         .or(() -> patterns.size() == 1 ? Optional.of(patterns.get(0)) : Optional.empty())
         .map(this::fill);
   }
