@@ -87,6 +87,7 @@ final class GitlabPipeline {
                 root.entries().stream()
                     // A key that starts with a dot is a hidden template, not a job.
                     .filter(job -> !job.key().startsWith(".") && !KEYWORDS.contains(job.key()))
+                    // Each job names its stage with the key "stage".
                     .flatMap(job -> job.value().text("stage").stream()));
   }
 
@@ -99,7 +100,8 @@ final class GitlabPipeline {
     if (workflow.isPresent()) {
       // A rule about open merge requests switches branch pipelines off in favor of these.
       return admitsMergeRequests(workflow.get())
-          || scalars(workflow.get()).anyMatch(it -> it.contains("CI_OPEN_MERGE_REQUESTS"));
+          || scalars(workflow.get())
+              .anyMatch(condition -> condition.contains("CI_OPEN_MERGE_REQUESTS"));
     }
     List<ConfigNode> jobs =
         root.entries().stream()
@@ -111,7 +113,7 @@ final class GitlabPipeline {
     // because a job without them would stay in the branch pipeline.
     return root.at("include").stream()
             .flatMap(GitlabPipeline::scalars)
-            .anyMatch(it -> it.startsWith("Workflows/MergeRequest-Pipelines"))
+            .anyMatch(included -> included.startsWith("Workflows/MergeRequest-Pipelines"))
         || (jobs.stream().anyMatch(this::runsForMergeRequests)
             && jobs.stream()
                 .allMatch(
@@ -140,13 +142,15 @@ final class GitlabPipeline {
     for (int depth = 0; depth <= EXTENDS_MAX; depth++) {
       Optional<ConfigNode> value =
           // Of several extended jobs, the last one wins.
-          jobsAtDepth.stream().flatMap(it -> it.at(key).stream()).reduce((earlier, later) -> later);
+          jobsAtDepth.stream()
+              .flatMap(ancestor -> ancestor.at(key).stream())
+              .reduce((earlier, later) -> later);
       if (value.isPresent()) {
         return value;
       }
       jobsAtDepth =
           jobsAtDepth.stream()
-              .flatMap(it -> it.at("extends").stream())
+              .flatMap(ancestor -> ancestor.at("extends").stream())
               .flatMap(GitlabPipeline::scalars)
               .distinct()
               .flatMap(name -> root.at(name).stream())
@@ -163,6 +167,7 @@ final class GitlabPipeline {
   boolean includes(String path) {
     return root.at("include").stream()
         .flatMap(GitlabPipeline::scalars)
+        // GitLab accepts a local path with or without a leading slash.
         .anyMatch(included -> included.equals(path) || included.equals("/" + path));
   }
 

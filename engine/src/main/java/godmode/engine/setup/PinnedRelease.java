@@ -92,6 +92,7 @@ public record PinnedRelease(String address, String revision) {
 
   /** The revision as a YAML string; without quotes, {@code 1.10} would be a number. */
   String yamlRevision() {
+    // A tag such as v1.10 cannot be read as a number.
     return revision.matches("v\\d.*") ? revision : "'" + revision + "'";
   }
 }

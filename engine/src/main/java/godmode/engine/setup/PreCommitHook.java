@@ -50,10 +50,13 @@ final class PreCommitHook {
     boolean hasNoRepository = !repository.find();
     String indent = hasNoRepository ? "  " : repository.group(1);
     String gap = hasNoRepository ? " " : repository.group(2);
+    // The keys of an entry line up behind its dash, which the one space stands for.
     String keyIndent = indent + " " + gap;
     Matcher hooks = HOOKS_LINE.matcher(configuration);
     Matcher hook = HOOK_ID_LINE.matcher(configuration);
     boolean hasNoHook = !hooks.find() || !hook.find(hooks.end());
+    // The list of hooks is indented below "hooks:" as in the first entry, or by the usual two
+    // spaces.
     int extraHookIndent =
         hasNoHook ? 2 : Math.max(0, hook.group(1).length() - hooks.group(1).length());
     String hookGap = hasNoHook ? gap : hook.group(2);

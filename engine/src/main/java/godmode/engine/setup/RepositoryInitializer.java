@@ -38,6 +38,7 @@ public final class RepositoryInitializer {
   private static final String GITLAB_JOB = ".gitlab/godmode.gitlab-ci.yml";
   private static final String PRE_COMMIT = ".pre-commit-config.yaml";
 
+  /** The length up to which environment names are joined into one row of a YAML comment. */
   private static final int ROW_WIDTH = 50;
 
   /** How many bytes of an existing CI file are read. */
@@ -55,7 +56,10 @@ public final class RepositoryInitializer {
           "bitbucket-pipelines.yml");
 
   private final Session session;
+
+  /** The revision of godmode that CI jobs fetch; empty if it is unknown where they can get it. */
   private final Optional<PinnedRelease> release;
+
   private final Path repositoryRoot;
 
   /**
@@ -64,7 +68,9 @@ public final class RepositoryInitializer {
    */
   private final String reviewedPrefix;
 
+  /** What is reported to the user about each file. */
   private final List<Step> steps = new ArrayList<>();
+
   private final Map<Path, String> textsToWrite = new LinkedHashMap<>();
 
   /** Makes the text of a CI file. */
@@ -83,10 +89,10 @@ public final class RepositoryInitializer {
   }
 
   /**
-   * One file.
+   * What is done with one file, or what the user has to do with it.
    *
    * @param path relative to the root of the repository
-   * @param what a description
+   * @param what the purpose of the file, or the instruction for a manual step
    * @param lines the lines that the user has to add
    */
   public record Step(Status status, String path, String what, List<String> lines) {
@@ -124,6 +130,7 @@ public final class RepositoryInitializer {
               "add this line, so that known findings do not fail",
               List.of("baseline: " + BaselineFile.FILE)));
     }
+    // A new configuration has the production setting as a comment, because it is only a guess.
     if (isConfigNew && !likelyProduction().isEmpty()) {
       List<String> lines = productionSetting(likelyProduction());
       addManualStep(
@@ -166,6 +173,8 @@ public final class RepositoryInitializer {
             String.join(
                 "\n# ",
                 productionSetting(
+                    // Without a candidate, the name "production" serves as an example in the
+                    // commented-out setting.
                     candidates.isEmpty() ? List.of(Environment.PRODUCTION) : candidates)));
   }
 
@@ -178,9 +187,14 @@ public final class RepositoryInitializer {
    * else the main one, else all that are not a stage before production.
    */
   private List<Environment> likelyProduction() {
+    // Development and staging are ruled out. So is "cluster-mode", which nobody deploys: the
+    // analyzer makes it up to check a Helm chart with its cluster option switched on.
     List<Environment> deployed =
         environments().stream()
-            .filter(it -> !it.isBeforeProduction() && !Environment.CLUSTER_MODE.selects(it))
+            .filter(
+                environment ->
+                    !environment.isBeforeProduction()
+                        && !Environment.CLUSTER_MODE.selects(environment))
             .toList();
     List<Environment> candidates =
         deployed.stream().filter(Environment::isNamedLikeProduction).toList();
@@ -192,13 +206,16 @@ public final class RepositoryInitializer {
               .map(MainDeployment::environment)
               .filter(deployed::contains)
               .map(List::of)
+              // The base is the name without the deployment: "default" for "default/compose".
               .orElse(deployed.stream().map(Environment::base).distinct().toList());
     }
+    // An environment that counts as production already needs no setting.
     return candidates.stream().filter(it -> !it.isProduction()).toList();
   }
 
   private static List<String> productionSetting(List<Environment> environments) {
     List<String> rows = rows(environments);
+    // Names that do not fit into one row are written as a block list.
     return rows.size() == 1
         ? List.of("production: [" + rows.get(0) + "]")
         : Stream.concat(
@@ -244,6 +261,7 @@ public final class RepositoryInitializer {
     } else {
       addManualStep(GITLAB_PIPELINE, "include the job", "include:", "  - local: " + GITLAB_JOB);
     }
+    // Included files are not read, so one of them may switch to merge request pipelines unnoticed.
     if (pipeline.hasIncludes() && !pipeline.runsForMergeRequests()) {
       addManualStep(
           GITLAB_JOB,
@@ -292,6 +310,8 @@ public final class RepositoryInitializer {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(CONTENT_MAX);
       UserWrittenFile decoded = UserWrittenFile.decode(bytes, path);
+      // Bytes that cannot be decoded are read as Latin-1, which accepts any byte and keeps ASCII
+      // keys intact.
       return decoded.problems().isEmpty()
           ? decoded.withoutBom()
           : new String(bytes, StandardCharsets.ISO_8859_1);
@@ -307,7 +327,9 @@ public final class RepositoryInitializer {
   public Optional<String> advice() {
     return release
         .filter(unused -> steps.stream().anyMatch(RepositoryInitializer::isNewJob))
-        .map(it -> "CI must be able to fetch " + it.revision() + " from " + it.address());
+        .map(
+            pinned ->
+                "CI must be able to fetch " + pinned.revision() + " from " + pinned.address());
   }
 
   /** What the baseline holds, by severity. */
@@ -337,11 +359,14 @@ public final class RepositoryInitializer {
     };
   }
 
-  /** The branches whose pushes are reviewed. */
+  /**
+   * The branches whose pushes are reviewed: main and master, after the default branch if it has
+   * another name.
+   */
   private List<String> pushedBranches() throws IOException {
     return Stream.concat(
             DefaultBranch.of(repositoryRoot)
-                .filter(it -> !DefaultBranch.USUAL.contains(it))
+                .filter(branch -> !DefaultBranch.USUAL.contains(branch))
                 .stream(),
             DefaultBranch.USUAL.stream())
         .toList();
@@ -362,6 +387,7 @@ public final class RepositoryInitializer {
     return Files.exists(PathContainmentCheck.resolve(repositoryRoot, path));
   }
 
+  /** Whether the path is free. Unlike with {@link #exists}, a broken symbolic link occupies it. */
   private boolean isAbsent(String path) throws IOException {
     return !Files.exists(
         PathContainmentCheck.resolve(repositoryRoot, path), LinkOption.NOFOLLOW_LINKS);
@@ -383,6 +409,7 @@ public final class RepositoryInitializer {
       planFile(
           path,
           description,
+          // Without a release the file exists and is kept, so the empty text is never written.
           release.isPresent() ? template.fill(new CiTemplates(release.get(), directory())) : "");
     } else {
       askForRelease(path, "is not written");

@@ -28,6 +28,8 @@ record ClusterMemberSites(List<String> names, Optional<String> roundTrip) {
    */
   static ClusterMemberSites of(Review review, Design design, Cluster cluster) {
     List<String> names = new ArrayList<>();
+    // The design record holds the decisions that people wrote down, such as the zones of the
+    // voters.
     for (String zone : review.declared().list("consensus.zones")) {
       String name = siteName(zone);
       if (!name.isEmpty() && !names.contains(name)) {
@@ -35,8 +37,9 @@ record ClusterMemberSites(List<String> names, Optional<String> roundTrip) {
       }
     }
     if (names.isEmpty()) {
-      int zones = SimulationTargetFinder.known(cluster, Attributes.ZONES).orElse(1);
-      for (int zone = 1; zones > 1 && zone <= zones; zone++) {
+      int zoneCount = SimulationTargetFinder.known(cluster, Attributes.ZONES).orElse(1);
+      // A single zone needs no name, because the simulation has one site by default.
+      for (int zone = 1; zoneCount > 1 && zone <= zoneCount; zone++) {
         names.add("zone-" + zone);
       }
     }
@@ -45,8 +48,10 @@ record ClusterMemberSites(List<String> names, Optional<String> roundTrip) {
             .declared()
             .text("survives.round-trip")
             .flatMap(QuantityWithUnitParser::duration)
+            // The simulator accepts only a positive round-trip time.
             .filter(time -> !time.isZero())
             .map(SimulationTargetFinder::millis);
+    // Names such as those of AWS regions appear in the bundled table of measured round-trip times.
     boolean hasPublishedTimes = RoundTripTimes.areBetween(names);
     return new ClusterMemberSites(
         names,
@@ -70,6 +75,7 @@ record ClusterMemberSites(List<String> names, Optional<String> roundTrip) {
     }
     List<String> counts = new ArrayList<>();
     for (int site = 0; site < Math.min(names.size(), members); site++) {
+      // The first sites take one member each of the remainder.
       int extraMember = site < members % names.size() ? 1 : 0;
       counts.add(names.get(site) + "=" + (members / names.size() + extraMember));
     }

@@ -22,6 +22,8 @@ final class ClusterParameters {
     Optional<Duration> electionTimeout =
         SimulationTargetFinder.known(cluster, Attributes.ELECTION_TIMEOUT)
             .or(() -> heartbeat.map(time -> time.multipliedBy(HEARTBEATS_PER_ELECTION_TIMEOUT)));
+    // Each protocol has its own names: "beat" is the heartbeat interval, and "patience" is the
+    // silence after which a leader counts as dead.
     switch (protocol) {
       case "raft" -> {
         put(parameters, "heartbeat", heartbeat);

@@ -9,11 +9,13 @@ import java.util.Optional;
 /**
  * The simulation parameters that a design provides.
  *
- * @param of the component that they describe, such as {@code etcd}
+ * @param of the name of the component that they describe, such as {@code etcd}
  * @param names the names of the nodes; empty if the design does not say how many there are
- * @param with the protocol parameters by name, as written
+ * @param with the values of protocol parameters by name, as on the command line: {@code
+ *     heartbeat=100ms}
  * @param sites the number of nodes at each site, such as {@code a=1,b=2}; empty if unknown
- * @param roundTrip the round-trip time between two sites
+ * @param roundTrip the round-trip time between two sites, such as {@code 2ms}; empty to use
+ *     published times
  */
 public record DesignParameters(
     String of,

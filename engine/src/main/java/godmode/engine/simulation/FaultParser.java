@@ -74,6 +74,8 @@ public final class FaultParser {
                               + ", or all for those that "
                               + metadata.name()
                               + " tolerates; none for no faults"));
+      // The faults "site", "site:in" and so on cut one site off from the others, so they need at
+      // least two.
       if (faultName.startsWith("site") && siteCount < 2) {
         throw new UserError(
             "--faults "

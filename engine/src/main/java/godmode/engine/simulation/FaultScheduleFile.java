@@ -17,6 +17,12 @@ import java.util.TreeSet;
 
 /** Reads a user-written fault schedule: a list under {@code faults:}. */
 final class FaultScheduleFile {
+
+  /**
+   * The fields that each kind of fault may have. The field named like the kind holds the affected
+   * nodes or site, "at" the start, "for" the duration, and "way" the blocked direction. In a
+   * "ring", nodes reach only their neighbors; a "clog" delays the messages of one link.
+   */
   private static final Map<String, Set<String>> FIELDS_BY_KIND =
       Map.of(
           "partition", Set.of("at", "for", "partition", "way"),
@@ -26,9 +32,13 @@ final class FaultScheduleFile {
           "clock", Set.of("at", "clock", "step", "drift"),
           "clog", Set.of("at", "for", "clog"),
           "site", Set.of("at", "for", "site", "way"));
+
+  /** The largest clock drift, in parts per million: half the speed of real time. */
   private static final int DRIFT_PPM_MAX = 500_000;
 
   private final List<String> nodeNames;
+
+  /** The simulated sites, and which nodes are at each. */
   private final FaultTargets targets;
 
   private FaultScheduleFile(List<String> nodeNames, FaultTargets targets) {
@@ -89,9 +99,9 @@ final class FaultScheduleFile {
           new Fault.Partition(
               startTime,
               duration(item),
-              nodes(target, 1),
+              nodes(target, /* minCount= */ 1),
               enumField(item, "way", Direction.values()));
-      case "ring" -> new Fault.Ring(startTime, duration(item), nodes(target, 3));
+      case "ring" -> new Fault.Ring(startTime, duration(item), nodes(target, /* minCount= */ 3));
       // Without "for" the node never comes back, which the duration 0 expresses.
       case "crash" ->
           new Fault.Crash(
@@ -107,25 +117,28 @@ final class FaultScheduleFile {
   }
 
   private Fault clock(LocatedYamlTree item, long startTime, int node) {
-    long step = item.fields().containsKey("step") ? time(item, "step", true) : 0;
-    int drift = 0;
+    // The step is a jump of the clock in nanoseconds, which may go backward.
+    long step =
+        item.fields().containsKey("step") ? time(item, "step", /* mayBeNegative= */ true) : 0;
+    int driftPpm = 0;
     LocatedYamlTree driftField = item.fields().get("drift");
     if (driftField != null) {
       if (!driftField.text().matches("-?\\d{1,6}ppm")) {
         throw errorAt(driftField, "drift is '" + driftField.text() + "'; use 200ppm or -200ppm");
       }
-      drift =
+      driftPpm =
           Integer.parseInt(
               driftField.text().substring(0, driftField.text().length() - "ppm".length()));
-      if (Math.abs(drift) > DRIFT_PPM_MAX) {
+      if (Math.abs(driftPpm) > DRIFT_PPM_MAX) {
         throw errorAt(driftField, "the clock drift must be at most " + DRIFT_PPM_MAX + "ppm");
       }
     }
-    return new Fault.Clock(startTime, node, step, drift);
+    return new Fault.Clock(startTime, node, step, driftPpm);
   }
 
   private Fault site(LocatedYamlTree item, long startTime, LocatedYamlTree target) {
     int site = targets.sites().indexOf(target.text());
+    // This fault cuts a site off from the others, so there must be another one.
     if (targets.sites().size() < 2 || site < 0) {
       throw errorAt(
           target,
@@ -145,7 +158,7 @@ final class FaultScheduleFile {
   }
 
   private Fault clog(LocatedYamlTree item, long startTime, LocatedYamlTree target) {
-    List<Integer> ends = nodes(target, 2);
+    List<Integer> ends = nodes(target, /* minCount= */ 2);
     if (ends.size() != 2) {
       throw errorAt(target, "a clog needs two nodes: [from, to]");
     }
@@ -204,6 +217,7 @@ final class FaultScheduleFile {
 
   private List<Integer> nodes(LocatedYamlTree target, int minCount) {
     List<Integer> nodes = new ArrayList<>();
+    // A single node may be written as a scalar instead of a list.
     for (LocatedYamlTree element : target.isWord() ? List.of(target) : target.items()) {
       int node = node(element);
       if (nodes.contains(node)) {

@@ -84,6 +84,7 @@ public final class OptionsFile {
   }
 
   private Optional<Integer> number(String name, int max) {
+    // A seed may be 0, but there must be at least one node and one run.
     return field(name)
         .map(
             value ->
@@ -102,6 +103,7 @@ public final class OptionsFile {
     field("faults")
         .ifPresent(
             value -> {
+              // The value is a scalar such as "crash,pause", or a YAML list.
               if (value.isWord()) {
                 faultNames.addAll(List.of(value.text().split(",", -1)));
               } else {
@@ -113,6 +115,7 @@ public final class OptionsFile {
 
   /** Sites and how many servers are at each, as on the command line. */
   public Optional<String> sites() {
+    // The value is a scalar such as "eu=2,us=1" already, or a mapping that is converted to one.
     return field("sites")
         .map(
             value ->
@@ -141,6 +144,7 @@ public final class OptionsFile {
         .forEach(
             (name, value) -> {
               if (!OPTIONS.contains(name)) {
+                // A parameter must be a scalar, not a list or a mapping.
                 if (!value.isWord()) {
                   throw new UserError(value.at() + ": " + name + " is one word or number");
                 }

@@ -49,8 +49,8 @@ final class QuantityParser {
     return nanos.setScale(0, RoundingMode.HALF_UP).longValue();
   }
 
-  private static long nanosPerUnit(String optionName) {
-    return NANOS_BY_UNIT.getOrDefault(optionName, 1L);
+  private static long nanosPerUnit(String unit) {
+    return NANOS_BY_UNIT.getOrDefault(unit, 1L);
   }
 
   /** A positive duration. */

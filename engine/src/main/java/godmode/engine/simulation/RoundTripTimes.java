@@ -22,13 +22,21 @@ final class RoundTripTimes {
   /** The bundled matrices; the first is the default. */
   static final List<String> PUBLISHED = List.of("aws-2022", "aws-2017");
 
+  /** The keys of a matrix file. "also" gives places other names, and "source" says who measured. */
   private static final List<String> FIELDS =
       List.of("source", "also", "jitter", "round-trips", "one-way");
+
+  /** How far a latency may deviate from its mean by default: 5%, in parts per million. */
   private static final int DEFAULT_JITTER_PPM = 50_000;
+
   private static final int MILLION = 1_000_000;
 
+  /** The name of a bundled matrix, the path of a file, or the one time that holds for all sites. */
   private final String name;
+
+  /** Where the figures come from, as a phrase for reports. */
   private final String source;
+
   private final Map<String, String> placesByAlias = new LinkedHashMap<>();
 
   /** The one-way latencies, by the {@link #key} of two places. */
@@ -118,10 +126,11 @@ final class RoundTripTimes {
   }
 
   /** The same round trip between any two of these places. */
-  static RoundTripTimes equal(Collection<String> places, String text, Optional<Integer> jitter) {
-    RoundTripTimes times = new RoundTripTimes(text, "between any two sites");
+  static RoundTripTimes equal(
+      Collection<String> places, String roundTrip, Optional<Integer> jitter) {
+    RoundTripTimes times = new RoundTripTimes(roundTrip, "between any two sites");
     Latency oneWay =
-        half(QuantityParser.positive("--round-trip", text), jitter.orElse(DEFAULT_JITTER_PPM));
+        half(QuantityParser.positive("--round-trip", roundTrip), jitter.orElse(DEFAULT_JITTER_PPM));
     for (String from : places) {
       for (String to : places) {
         if (!from.equals(to)) {
@@ -148,12 +157,12 @@ final class RoundTripTimes {
     return from + "\n" + to;
   }
 
-  private void addRoundTrips(String from, LocatedYamlTree row, int jitter) {
+  private void addRoundTrips(String from, LocatedYamlTree row, int jitterPpm) {
     row.fields()
         .forEach(
             (to, value) -> {
               long mean = QuantityParser.positive(label(value, from, to), value.text());
-              Latency oneWay = half(mean, jitter);
+              Latency oneWay = half(mean, jitterPpm);
               latenciesByRoute.put(key(from, to), oneWay);
               // The way back takes as long, unless the matrix lists it too.
               latenciesByRoute.putIfAbsent(key(to, from), oneWay);
@@ -162,6 +171,7 @@ final class RoundTripTimes {
 
   /** One way of a round trip. */
   static Latency half(long roundTrip, int jitterPpm) {
+    // Times are in nanoseconds, and a message takes at least one.
     long half = Math.max(1, roundTrip / 2);
     long deviation = (long) (half * ((double) jitterPpm / MILLION));
     return deviation == 0

@@ -37,8 +37,14 @@ public final class RuleSimulator {
 
   private final CounterexampleFinder finder;
   private final Review review;
+
+  /** The name of the rule whose model is run. */
   private final String rule;
+
+  /** The system as it is deployed in the environment of the subject. */
   private final Design design;
+
+  /** The store, lock, topic or connection to check, with the overrides of the user applied. */
   private final RuleSubject subject;
 
   private RuleSimulator(
@@ -75,6 +81,7 @@ public final class RuleSimulator {
                   .<CounterexampleSearchResult>map(CounterexampleSearchResult.Found::new)
                   .orElseThrow(() -> invalidReplayToken(replay.get(), name))
               : NamedModelRegistry.search(model, parameters, budget);
+      // The model runs without a repository, so the names of the system and the subject are empty.
       return new ModelCheckRun("", name, "", Environment.DEFAULT, result);
     } catch (IllegalArgumentException e) {
       throw new UserError(name + ": " + e.getMessage());
@@ -148,6 +155,8 @@ public final class RuleSimulator {
     List<String> problems = new ArrayList<>();
     for (Design design : review.designs()) {
       for (RuleSubject original : design.subjects()) {
+        // The user may name the subject itself, such as a lock, or the component that it belongs
+        // to.
         if (subjectName.isPresent()
             && !subjectName.get().equals(original.id())
             && !subjectName.get().equals(original.component())) {
@@ -155,6 +164,7 @@ public final class RuleSimulator {
         }
         RuleSubject subject = withOverrides(original, overrides);
         parameterProblem(subject).ifPresent(problems::add);
+        // The rule has a model only for subjects that it applies to and whose values are known.
         if (finder.models(rule, subject, design)) {
           candidates.add(new RuleSimulator(finder, review, rule, design, subject));
         }
@@ -170,14 +180,16 @@ public final class RuleSimulator {
   private static RuleSimulator singleCandidate(
       List<RuleSimulator> candidates, Review review, String rule, Optional<String> subjectName) {
     if (candidates.isEmpty()) {
+      // The error tells a misspelled name from a subject that the model does not fit. Without a
+      // name, nothing can be misspelled.
       boolean subjectExists =
           review.designs().stream()
               .flatMap(design -> design.subjects().stream())
               .anyMatch(
-                  s ->
+                  subject ->
                       subjectName.isEmpty()
-                          || subjectName.get().equals(s.id())
-                          || belongsToComponent(s, subjectName.get()));
+                          || subjectName.get().equals(subject.id())
+                          || belongsToComponent(subject, subjectName.get()));
       throw new UserError(
           subjectExists
               ? "the model of "
@@ -219,6 +231,8 @@ public final class RuleSimulator {
     Facts.Collector collector = Facts.about(subject.id());
     overrides.forEach((name, text) -> addOverride(collector, name, text));
     Facts facts = collector.facts().over(subject.facts());
+    // Each kind of subject is copied with the new facts. Other kinds are returned without
+    // overrides.
     if (subject instanceof Cluster store) {
       return new Cluster(
           store.id(),
@@ -312,7 +326,7 @@ public final class RuleSimulator {
             Attributes.WRITE_QUORUM,
             Attributes.SENTINELS,
             Attributes.SENTINEL_QUORUM)) {
-      if (subject.fact(count).value().filter(n -> n < 1).isPresent()) {
+      if (subject.fact(count).value().filter(number -> number < 1).isPresent()) {
         return Optional.of(
             subject.id()
                 + " has "

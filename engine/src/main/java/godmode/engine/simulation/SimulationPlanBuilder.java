@@ -23,7 +23,11 @@ final class SimulationPlanBuilder {
 
   private static final int CLIENTS_MAX = 100;
 
-  /** The options that every protocol has. Any other key is a parameter of the protocol. */
+  /**
+   * The options that every protocol has. Any other key is a parameter of the protocol. "in-order"
+   * keeps the messages of a link in order, "fault-every" is the mean time between faults, and
+   * "fault-lasts" their mean duration.
+   */
   private static final List<String> RUN_OPTIONS =
       List.of(
           "clients",
@@ -45,7 +49,11 @@ final class SimulationPlanBuilder {
     this.request = request;
   }
 
-  /** A plan, with notes about its network for the report, such as {@code round-trips=aws-2022}. */
+  /**
+   * A plan, with notes for the report.
+   *
+   * @param network notes about the simulated network, such as {@code round-trips=aws-2022}
+   */
   record Read(ExperimentPlan plan, List<String> network) {}
 
   Read read() throws IOException {
@@ -62,6 +70,7 @@ final class SimulationPlanBuilder {
             plan.faults().every(),
             plan.faults().lasts());
     plan = plan.under(mix);
+    // A mutant is a variant of the protocol that lacks one safety mechanism.
     return new Read(mutant().map(plan::lacking).orElse(plan), networkNotes);
   }
 
@@ -77,12 +86,14 @@ final class SimulationPlanBuilder {
             .orElse(ExperimentPlan.NEAR);
     Optional<Integer> jitter = option("jitter").map(text -> QuantityParser.share("--jitter", text));
     if (placement.sites().isEmpty()) {
+      // Both options describe the times between sites, and without --sites there is only one.
       if (placement.matrix().isPresent() || jitter.isPresent()) {
         throw new UserError(
             (jitter.isPresent() ? "--jitter" : "--matrix")
                 + " needs several sites; set them with --sites eu=2,us=2,ap=1");
       }
       int nodes = placement.nodes().orElse(SimulationRequest.NODES);
+      // Every node is at the only site, which has the index 0.
       return new ServerPlacement(
           names(nodes), Collections.nCopies(nodes, 0), Sites.one(latencyWithinSite));
     }
@@ -109,6 +120,8 @@ final class SimulationPlanBuilder {
   private static RoundTripTimes matrix(
       SimulationRequest.Placement placement, Map<String, Integer> sites, Optional<Integer> jitter)
       throws IOException {
+    // A matrix takes precedence over one time for all sites; with neither, the default matrix
+    // applies.
     if (placement.roundTrip().isPresent() && placement.matrix().isEmpty()) {
       return RoundTripTimes.equal(sites.keySet(), placement.roundTrip().get(), jitter);
     }
@@ -120,6 +133,7 @@ final class SimulationPlanBuilder {
       throw new UserError(
           "--nodes " + nodes + " is out of range; use a whole number from 1 to " + NODES_MAX);
     }
+    // A design supplies the names of its members; otherwise they are n1, n2 and so on.
     return request.where().names().isEmpty()
         ? ExperimentPlan.of(nodes).names()
         : request.where().names();
@@ -127,6 +141,8 @@ final class SimulationPlanBuilder {
 
   private ExperimentPlan applyOption(ExperimentPlan plan, String key, String text) {
     String optionName = "--" + (RUN_OPTIONS.contains(key) ? "" : "with ") + key;
+    // The plan is immutable, so each option copies the current values of its neighbors. The lists
+    // of fault generators stay empty until read() fills them.
     FaultRates rates = plan.rates();
     FaultMix faults = plan.faults();
     return switch (key) {
@@ -158,14 +174,16 @@ final class SimulationPlanBuilder {
     };
   }
 
-  private int clients(String name, String text) {
+  private int clients(String optionName, String text) {
+    // Besides its servers, a protocol may simulate other nodes, but not every protocol has clients.
     if (!metadata.others().clients()) {
-      throw new UserError(name + " is '" + text + "'; " + metadata.name() + " has no clients");
+      throw new UserError(
+          optionName + " is '" + text + "'; " + metadata.name() + " has no clients");
     }
-    return QuantityParser.number(name, text, 1, CLIENTS_MAX);
+    return QuantityParser.number(optionName, text, 1, CLIENTS_MAX);
   }
 
-  private long parameterValue(String name, String key, String text) {
+  private long parameterValue(String optionName, String key, String text) {
     ProtocolParameter parameter =
         metadata.parameters().stream()
             .filter(candidate -> candidate.name().equals(key))
@@ -184,14 +202,20 @@ final class SimulationPlanBuilder {
                           + "; use one of "
                           + String.join(", ", optionNames));
                 });
+    // The plan stores every value as a number: nanoseconds, a count, 1 or 0, or the index of a
+    // choice.
     return switch (parameter.kind()) {
-      case TIME -> QuantityParser.time(name, text);
-      case COUNT -> QuantityParser.number(name, text, 0, 100_000_000);
-      case FLAG -> QuantityParser.flag(name, text) ? 1 : 0;
+      case TIME -> QuantityParser.time(optionName, text);
+      case COUNT -> QuantityParser.number(optionName, text, 0, 100_000_000);
+      case FLAG -> QuantityParser.flag(optionName, text) ? 1 : 0;
       case CHOICE -> {
         if (!parameter.choices().contains(text)) {
           throw new UserError(
-              name + " is '" + text + "'; use one of " + String.join(", ", parameter.choices()));
+              optionName
+                  + " is '"
+                  + text
+                  + "'; use one of "
+                  + String.join(", ", parameter.choices()));
         }
         yield parameter.choices().indexOf(text);
       }
