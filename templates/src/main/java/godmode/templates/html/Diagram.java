@@ -28,7 +28,7 @@ public record Diagram(
   /**
    * An arrow between the keys of two boxes.
    *
-   * @param background whether it is of secondary importance, and drawn so
+   * @param background whether it is a connection that most components share
    * @param replicating whether data is replicated along it
    * @param types for each deployment: the most harmful type of its edges, {@code other} for a
    *     connection that is no dependency, or {@code absent}

@@ -29,6 +29,7 @@ public final class ModelCheckJson {
 
   private static String result(CounterexampleSearchResult result) {
     return result.match(
+        // A replayed execution is also returned as found, even if nothing goes wrong in it.
         found -> found.counterexample().endsInViolation() ? "counterexample" : "nothing-wrong",
         exhausted -> "exhausted",
         unfinished -> "budget-spent",

@@ -37,7 +37,7 @@ final class RequirementsJson {
     FailuresJson.evidence(json, requirement.evidence());
   }
 
-  private static String word(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -57,6 +57,7 @@ public final class SarifReport implements ReportWriter {
 
   @Override
   public void write(Review fullReview, ReportRequest request, Appendable out) throws IOException {
+    // Findings of rules that are not stable enough are hidden.
     Review review = fullReview.withOnlyFindings(request.gate().shown(fullReview.findings()));
     out.append(
         JsonWriter.document(
@@ -110,6 +111,7 @@ public final class SarifReport implements ReportWriter {
 
   private static void invocation(JsonWriter json, Review review, ReportRequest request)
       throws IOException {
+    // A notice is a defect if a part of this program failed, so that findings may be missing.
     json.flag("executionSuccessful", review.notices().stream().noneMatch(RunNotice::defect));
     json.list(
         "toolExecutionNotifications",
@@ -153,6 +155,8 @@ public final class SarifReport implements ReportWriter {
     json.list("locations", () -> json.item(() -> location(json, anchor, endColumn)));
     json.list("relatedLocations", () -> related(json, finding, request));
     Optional<Counterexample> counterexample = finding.counterexample();
+    // Both the path through the code, from trigger to effect, and a counterexample are shown as
+    // code flows.
     if (counterexample.isPresent() || !finding.path().isEmpty()) {
       json.list(
           "codeFlows",
@@ -183,6 +187,7 @@ public final class SarifReport implements ReportWriter {
             json.text("primaryLocationLineHash", hash.get());
           }
         });
+    // Without a baseline or an earlier revision to compare with, no finding is new or unchanged.
     if (gate.comparison().isPresent()) {
       json.text("baselineState", gate.isNew(finding) ? "new" : "unchanged");
     }
@@ -212,10 +217,10 @@ public final class SarifReport implements ReportWriter {
     for (SupportingFact fact : finding.supportingFacts()) {
       Optional<SourceLocation> place = fact.origin().place();
       if (place.isPresent()) {
-        int number = ++lastId;
+        int locationId = ++lastId;
         json.item(
             () -> {
-              json.number("id", number);
+              json.number("id", locationId);
               location(json, request.inRepository(place.get()));
               json.object(
                   "message",

@@ -31,6 +31,8 @@ final class SarifRules {
             json.text("id", name);
             Optional<Rule> rule =
                 rules.stream().filter(candidate -> Rules.name(candidate).equals(name)).findFirst();
+            // A finding can name a rule that is not among the loaded ones; its descriptor has only
+            // the id.
             if (rule.isPresent()) {
               describe(rule.get());
             }

@@ -26,6 +26,7 @@ public final class SimulationReportJson {
           json.text("protocol", report.protocol());
           json.texts("given", report.given());
           json.texts("properties", report.properties());
+          // A mutant is the protocol with one safety mechanism removed on purpose.
           if (report.mutant().isPresent()) {
             json.text("mutant", report.mutant().get());
           }
@@ -34,6 +35,7 @@ public final class SimulationReportJson {
           json.number("runs", report.runs());
           json.number("wrong", report.failedRuns());
           json.number("events", report.events());
+          // This is the first run that violated a property.
           if (report.first().isPresent()) {
             Failure failure = report.first().get();
             json.object("failure", () -> failure(json, failure));
@@ -81,6 +83,7 @@ public final class SimulationReportJson {
     json.number("p90", distribution.p90());
     json.number("p99", distribution.p99());
     json.number("most", distribution.max());
+    // The histogram of a skewed distribution has logarithmic buckets.
     json.text("parts", distribution.isSkewed() ? "equal-ratio" : "equal-width");
     json.numbers("histogram", distribution.histogram());
   }

@@ -14,6 +14,11 @@ import java.util.function.Function;
 final class SystemJson {
   private SystemJson() {}
 
+  /**
+   * Writes the fields.
+   *
+   * @param systems the analysis of each deployment
+   */
   static void fields(JsonWriter json, List<SystemAnalysis> systems) throws IOException {
     rows(
         json,
@@ -43,6 +48,7 @@ final class SystemJson {
         SystemAnalysis::environment,
         SystemAnalysis::deliveries,
         DeliveryJson::fields);
+    // Notes say where the analysis was cut short; the field is left out if there are none.
     if (systems.stream().anyMatch(it -> !it.notes().isEmpty())) {
       rows(
           json,
@@ -50,7 +56,7 @@ final class SystemJson {
           systems,
           SystemAnalysis::environment,
           SystemAnalysis::notes,
-          (out, it) -> out.text("note", it));
+          (rowJson, note) -> rowJson.text("note", note));
     }
   }
 

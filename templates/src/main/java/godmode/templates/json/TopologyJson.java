@@ -54,6 +54,7 @@ public final class TopologyJson {
             json.item(() -> connection(json, connection));
           }
         });
+    // Possible connections are configured addresses that may be unused.
     if (!topology.possibleConnections().isEmpty()) {
       json.list(
           "possibleConnections",
@@ -158,6 +159,7 @@ public final class TopologyJson {
     json.text("name", topic.name());
     json.text("broker", topic.broker());
     json.environments(environments);
+    // As for a component, "attributes" holds those of the first environment.
     Facts facts =
         environments.isEmpty()
             ? Facts.none(topic.name())

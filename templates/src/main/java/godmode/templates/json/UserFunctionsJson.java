@@ -36,6 +36,7 @@ final class UserFunctionsJson {
     json.texts("covers", function.covers());
     json.flag(
         "declared", design.functions().stream().anyMatch(it -> it.name().equals(function.name())));
+    // Empty if the function makes no choice between consistency and availability in a partition.
     Optional<Boolean> isConsistent = behavior.tradeOff().isConsistent();
     if (isConsistent.isPresent()) {
       json.text("cap", isConsistent.get() ? "CP" : "AP");

@@ -78,7 +78,10 @@ final class DecidedTable {
               FunctionPromise.UNREACHABLE,
               Map.of("refuse", "fails if cut off (CP)", "continue", "goes on if cut off (AP)")));
 
-  /** Work without a caller, or without a store of data, makes no choice for consistency. */
+  /**
+   * The same phrases for a function that has no waiting caller, or needs no store of data. It gains
+   * no consistency by stopping, so its refusal is not labeled CP.
+   */
   private static final List<Phrase> ABOUT_OTHER_WORK =
       ABOUT_FUNCTIONS.stream()
           .map(
@@ -103,14 +106,21 @@ final class DecidedTable {
    */
   private record Phrase(String field, Map<String, String> byValue) {}
 
-  /** One value of the design record, in words. */
+  /**
+   * One value of the design record, in words.
+   *
+   * @param path its path in the record
+   * @param at the line that sets it
+   */
   private record Decision(String path, String words, Optional<SourceLocation> at) {}
 
   /**
    * A function, or the stores of a class of data, with all that is decided about it.
    *
+   * @param names the name of the function, or the ids of the stores
    * @param isPhrase whether its names are words, and not the names of components
    * @param isKept whether people only accepted the proposal to keep it as it is, which still holds
+   * @param reason why people decided so, from the record; may be empty
    */
   private record Subject(
       List<String> names,
@@ -121,6 +131,8 @@ final class DecidedTable {
 
   private final PageContext context;
   private final DeclaredValues declared;
+
+  /** What the design record demands, each with whether the files meet it. */
   private final List<Requirement> requirements;
 
   DecidedTable(PageContext context) {
@@ -185,7 +197,12 @@ final class DecidedTable {
                     .stream())
         .map(
             it ->
-                new Subject(List.of("the system"), true, List.of(it), isAcceptedProposal(it), ""));
+                new Subject(
+                    List.of("the system"),
+                    /* isPhrase= */ true,
+                    List.of(it),
+                    isAcceptedProposal(it),
+                    /* reason= */ ""));
   }
 
   /** Whether people only accepted the proposed value, and the files still meet it. */
@@ -194,7 +211,10 @@ final class DecidedTable {
         && gap(decision).isEmpty();
   }
 
-  /** A store with one member has no side to choose in a partition. */
+  /**
+   * Whether a decision about partitions is not worth showing: a store with one member has no side
+   * to choose. It is still shown if the files do not meet it.
+   */
   private boolean isMoot(Decision decision, List<String> stores, String dataClass) {
     return decision.path().equals(DesignRecordKey.of(PARTITION, dataClass))
         && gap(decision).isEmpty()
@@ -210,6 +230,8 @@ final class DecidedTable {
                 subject(
                     List.of(function.name()),
                     function.name(),
+                    // Only a function whose requests wait for a store of data trades availability
+                    // for consistency.
                     TradeOffs.refusesForData(context, function)
                         ? ABOUT_FUNCTIONS
                         : ABOUT_OTHER_WORK,
@@ -227,6 +249,12 @@ final class DecidedTable {
         .map(it -> subject(it.getValue(), it.getKey(), ABOUT_DATA, "data.*.because"));
   }
 
+  /**
+   * Collects the decisions about one function or class of data.
+   *
+   * @param recordKey the name of the function or class of data, which replaces {@code *} in paths
+   * @param reasonField the record path of the reason, with {@code *} for that name
+   */
   private Subject subject(
       List<String> names, String recordKey, List<Phrase> phrases, String reasonField) {
     List<Decision> decisions =
@@ -258,6 +286,7 @@ final class DecidedTable {
                                 path, words.replace("%s", value.text()), value.origin().place())));
   }
 
+  /** The requirement behind a decision, if the files show that it is not met or is at risk. */
   private Optional<Requirement> gap(Decision decision) {
     return unmet(decision).filter(requirement -> requirement.status().isGap());
   }
@@ -313,6 +342,8 @@ final class DecidedTable {
       unmet(decision)
           .ifPresent(
               requirement ->
+                  // A requirement that is neither met nor a gap is one about which the files cannot
+                  // tell.
                   (requirement.status().isGap()
                           ? cell.text(" (").bold(requirement.status().word())
                           : cell.text(" (not verified"))

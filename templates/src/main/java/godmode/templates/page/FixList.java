@@ -22,7 +22,10 @@ final class FixList {
   /** How many entries unmet requirements, called gaps, may take. */
   private static final int GAPS_MAX = 2;
 
-  /** These risks cite the definition of a component, and no setting that a gap could share. */
+  /**
+   * Risks with these damages cite the definition of a component, and no setting that a gap could
+   * share.
+   */
   private static final Set<Risk.Damage> OF_WHOLE_COMPONENT =
       EnumSet.of(Risk.Damage.NO_RESTART, Risk.Damage.NO_BACKUP_FOUND);
 
@@ -32,6 +35,7 @@ final class FixList {
   /**
    * An entry of the list.
    *
+   * @param statement its text
    * @param risks the one that it is about, then those that it names with it; none if only a
    *     requirement calls for the fix
    */
@@ -47,12 +51,14 @@ final class FixList {
     List<Risk> risks =
         context.risks().stream()
             .filter(it -> !isPremature(it) && !isOfNotifications(it))
+            // The mere outage of a component that users do not need is left out.
             .filter(it -> concernsUsers(it) || !it.isOutageOfComponent())
             .sorted(
                 Comparator.comparing((Risk it) -> !concernsUsers(it))
                     .thenComparing(it -> isInMessageCode(context, it)))
             .toList();
     risks.stream()
+        // A risk without a trigger needs no fault: the deployment is broken as it stands.
         .filter(it -> it.trigger() == Risk.Trigger.NONE)
         .forEach(it -> add(it, ALIKE_MAX));
     int maxItemCount = items.size() + GAPS_MAX;
@@ -69,6 +75,7 @@ final class FixList {
     // second.
     risks.stream()
         .filter(it -> concernsUsers(it) && !isInMessageCode(context, it))
+        // Losses of data or messages may take their second entry in this first pass.
         .forEach(it -> add(it, isSevere(it) ? ALIKE_MAX : 1));
     risks.forEach(it -> add(it, 1));
     risks.forEach(it -> add(it, ALIKE_MAX));
@@ -104,7 +111,10 @@ final class FixList {
     return risk.damage().compareTo(Risk.Damage.LOST_MESSAGES) <= 0;
   }
 
-  /** An outage is told in terms of its first component, so that one decides. */
+  /**
+   * Whether users would notice a risk. A risk without components concerns the whole system. An
+   * outage is described in terms of its first component, so that one decides.
+   */
   private boolean concernsUsers(Risk risk) {
     return risk.components().isEmpty()
         || risk.components().stream()
@@ -114,6 +124,9 @@ final class FixList {
 
   /** False for a service or a cache that no function is known to need, such as a tool. */
   static boolean concernsUsers(PageContext context, String component) {
+    // Shared infrastructure, such as a NAT gateway, is a node of the graph but no component.
+    // Without known functions, nothing can be ruled out. A store that holds records has data that
+    // cannot be made again.
     return context.functions().isEmpty()
         || context.isNeeded(component)
         || context.holdsRecords(component)
@@ -125,7 +138,10 @@ final class FixList {
             .isPresent();
   }
 
-  /** A missed message whose handlers store nothing is rarely worth a change. */
+  /**
+   * Whether a risk concerns only notifications, broadcasts whose handlers store nothing. Missing
+   * one is rarely worth a change.
+   */
   private boolean isOfNotifications(Risk risk) {
     List<Delivery> deliveries =
         context.analysis().deliveries().stream()
@@ -134,7 +150,10 @@ final class FixList {
     return !deliveries.isEmpty() && deliveries.stream().allMatch(Delivery::isNotification);
   }
 
-  /** A store needs a volume before it needs replicas. */
+  /**
+   * Whether a risk is the outage of a store that can also lose all its data. Such a store needs a
+   * volume before it needs replicas.
+   */
   private boolean isPremature(Risk risk) {
     return risk.isOutageOfComponent()
         && context.risks().stream()
@@ -142,6 +161,10 @@ final class FixList {
             .anyMatch(it -> it.components().contains(risk.component()));
   }
 
+  /**
+   * Adds a risk, unless the list has {@code alikeMax} entries of its kind, or enough about the same
+   * components.
+   */
   private void add(Risk risk, int alikeMax) {
     if (countEntries(it -> kind(it).equals(kind(risk))) < alikeMax
         && countEntries(it -> it.components().equals(risk.components())) < ALIKE_MAX) {
@@ -149,7 +172,10 @@ final class FixList {
     }
   }
 
-  /** Stores with one member share an entry, which is about one that is certainly needed. */
+  /**
+   * Returns the risk under whose name an entry is listed. The outages of all stores with one member
+   * share an entry, so an uncertain one yields to one whose store is certainly needed.
+   */
   private Risk representative(Risk risk) {
     return risk.certain() || !isOfSingleStore(risk)
         ? risk
@@ -160,8 +186,9 @@ final class FixList {
   }
 
   /**
-   * The key under which risks count as alike: their damage, and whether an outage is of a store or
-   * another damage lies in message code.
+   * The key under which risks count as alike. Full and partial outages of components are one kind
+   * for stores and one for other components; every other damage is one kind in message code and one
+   * elsewhere.
    */
   private List<Object> kind(Risk risk) {
     return List.of(
@@ -179,6 +206,7 @@ final class FixList {
     if (isListed(risk)) {
       return;
     }
+    // Stores that one fault empties share an entry, as do stores that have a single member.
     List<Risk> risksSharingEntry =
         context.risks().stream()
             .filter(it -> !it.equals(risk) && !isListed(it))
@@ -217,7 +245,10 @@ final class FixList {
     }
   }
 
-  /** Whether a risk has the fix of a gap, or cites its setting. */
+  /**
+   * Whether fixing a risk also closes a gap: one fix contains the wording of the other, or the risk
+   * cites the setting that is the gap's main evidence.
+   */
   static boolean settles(Risk risk, Requirement gap) {
     return gap.change()
             .map(Fix::action)

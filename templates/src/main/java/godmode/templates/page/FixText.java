@@ -80,15 +80,22 @@ final class FixText {
     return finish(sentence, risk.fix());
   }
 
-  /** Its own components, and the others whose names cannot be ordinary words. */
+  /**
+   * The names to show as code: the risk's own components, and the others whose names cannot be
+   * ordinary words.
+   */
   private List<String> mentioned(Risk risk) {
     return Stream.concat(
             risk.components().stream(),
-            context.components().stream().filter(it -> !it.chars().allMatch(Character::isLetter)))
+            context.components().stream()
+                .filter(name -> !name.chars().allMatch(Character::isLetter)))
         .toList();
   }
 
-  /** Replicas have a price, and only a requirement says that a system must pay it. */
+  /**
+   * Whether the fix is optional: the risk is an outage that breaks no requirement. Replicas have a
+   * price, and only a requirement says that a system must pay it.
+   */
   private boolean isChoice(Risk risk) {
     return risk.isOutageOfComponent()
         && context.gaps().stream().noneMatch(requirement -> FixList.settles(risk, requirement));
@@ -117,6 +124,7 @@ final class FixText {
               areSingleMemberStores(otherComponents)
                   ? " one instance, too."
                   : " the same weakness.");
+      // ALL_DATA: an ordinary fault destroys all data of the store.
     } else if (risk.damage() == Risk.Damage.ALL_DATA) {
       sentence
           .text(" ")
@@ -140,10 +148,12 @@ final class FixText {
   private void nameChannels(Sentence sentence, Risk risk) {
     List<String> channels =
         citedPaths(risk)
+            // The channel is empty if the code does not show the name of the topic or queue.
             .map(it -> it.path().channel())
             .filter(it -> !it.isEmpty())
             .distinct()
             .toList();
+    // A risk of a store, here the broker, is not tied to particular channels.
     if (!channels.isEmpty() && !context.isStore(risk.component())) {
       boolean namesAllChannels = channels.size() <= CHANNELS_MAX && !hasOtherPaths(risk, channels);
       sentence
@@ -153,11 +163,13 @@ final class FixText {
     }
   }
 
+  /** Whether the risk also affects messages on channels other than these. */
   private boolean hasOtherPaths(Risk risk, List<String> channels) {
     return context.analysis().deliveries().stream()
         .anyMatch(it -> PageContext.isCauseOn(risk, it) && !channels.contains(it.path().channel()));
   }
 
+  /** The message paths that have a cause of the risk at the cited line. */
   private Stream<Delivery> citedPaths(Risk risk) {
     return context.analysis().deliveries().stream()
         .filter(
@@ -170,7 +182,11 @@ final class FixText {
         .filter(it -> it.at().equals(risk.evidence().stream().findFirst()));
   }
 
-  /** An outbox needs a transaction, which a standalone MongoDB does not offer. */
+  /**
+   * Returns a caveat for a service that uses MongoDB and sends a message before or after its
+   * commit. The fix is then an outbox, which needs a transaction, and a standalone MongoDB offers
+   * none.
+   */
   private String precondition(Risk risk) {
     boolean needsOutbox =
         citedPaths(risk)

@@ -23,6 +23,9 @@ final class Omissions {
   private static final int MAJOR_GAPS_MAX = 2;
 
   /**
+   * One warning.
+   *
+   * @param statement its text
    * @param isMajor whether the application or its main data may be in what is missing
    */
   private record Gap(Statement statement, boolean isMajor) {}
@@ -35,6 +38,7 @@ final class Omissions {
     Map<Omission.Kind, List<Omission>> byKind = new EnumMap<>(Omission.Kind.class);
     context.deployment().stream()
         .flatMap(it -> it.omissions().stream())
+        // Omissions in files that belong only to other deployments do not concern this page.
         .filter(it -> !context.isForeign(it.at()))
         .forEach(it -> byKind.computeIfAbsent(it.kind(), unused -> new ArrayList<>()).add(it));
     storesElsewhere().ifPresent(gaps::add);
@@ -66,9 +70,16 @@ final class Omissions {
             && context.design().services().stream()
                 .noneMatch(it -> context.isDeployed(it) && it.type() == ComponentType.SERVICE);
     return switch (first.kind()) {
-      case MODULE -> Optional.of(new Gap(sourceElsewhere(sentence, "", names), true));
+      // A Terraform module whose source is not in the repository.
+      case MODULE ->
+          Optional.of(
+              new Gap(sourceElsewhere(sentence, /* noun= */ "", names), /* isMajor= */ true));
       case APPLICATION ->
-          Optional.of(new Gap(sourceElsewhere(sentence, "the Argo CD application", names), true));
+          Optional.of(
+              new Gap(
+                  sourceElsewhere(sentence, "the Argo CD application", names),
+                  /* isMajor= */ true));
+      // A missing chart is only major if the application itself may be in it.
       case CHART ->
           Optional.of(new Gap(sourceElsewhere(sentence, "the chart", names), lacksApplication));
       case UNSUPPORTED_STORE ->
@@ -80,7 +91,8 @@ final class Omissions {
                       .cited()
                       .text(": godmode does not support such stores")
                       .end(),
-                  true));
+                  /* isMajor= */ true));
+      // Terraform variables leave a store without instances, which matters if no database remains.
       case SWITCHED_OFF ->
           gapUnless(
               hasComponentOfType(ComponentType.DATABASE),
@@ -91,12 +103,14 @@ final class Omissions {
                   .text("; if you deploy with others, put them in a ")
                   .code(".tfvars")
                   .text(" file"),
-              true);
+              /* isMajor= */ true);
+      // The programs of a virtual machine, or of a Kubernetes cluster that a cloud stack creates,
+      // are unknown. That matters only if no application was found elsewhere.
       case MACHINE ->
           gapUnless(
               !lacksApplication,
               sentence.text("This page does not show what runs on ").names(names).cited(),
-              true);
+              /* isMajor= */ true);
       case CLUSTER ->
           gapUnless(
               !lacksApplication,
@@ -106,7 +120,9 @@ final class Omissions {
                           + (isSingular ? " " : "s "))
                   .names(names)
                   .cited(),
-              true);
+              /* isMajor= */ true);
+      // The services know only a local address of Kafka. The warning is about the assumption that
+      // they reach the broker, so it needs a connection that is shown.
       case KAFKA_ADDRESS ->
           gapUnless(
               !hasDeployedKafkaClient(),
@@ -116,17 +132,18 @@ final class Omissions {
                   .cited()
                   .text(", which does not lead to another container; this page assumes that they")
                   .text(" reach the broker"),
-              true);
+              /* isMajor= */ true);
+      // The code has a client library, which matters if the page shows no server for it.
       case MAIL_CLIENT ->
           gapUnless(
               hasComponentOfType(ComponentType.MAIL),
               clientOfMissingServer(sentence, "mail server"),
-              false);
+              /* isMajor= */ false);
       case OBJECT_STORE_CLIENT ->
           gapUnless(
               hasComponentOfType(ComponentType.OBJECT_STORE),
               clientOfMissingServer(sentence, "object store"),
-              false);
+              /* isMajor= */ false);
     };
   }
 
@@ -148,6 +165,9 @@ final class Omissions {
         .text(", which is not shown");
   }
 
+  /**
+   * Returns the warning, unless the page already shows what could be missing ({@code isCovered}).
+   */
   private static Optional<Gap> gapUnless(boolean isCovered, Sentence sentence, boolean isMajor) {
     return isCovered ? Optional.empty() : Optional.of(new Gap(sentence.end(), isMajor));
   }
@@ -181,6 +201,7 @@ final class Omissions {
     Topology topology = context.review().topology();
     Map<String, Connection> connectionsByProduct = new LinkedHashMap<>();
     for (Connection connection : topology.connections()) {
+      // The source runs in this deployment, and the target is not part of it.
       if (context.design().service(connection.source()).filter(context::isDeployed).isPresent()
           && context.analysis().graph().node(connection.target()).isEmpty()) {
         topology
@@ -203,6 +224,6 @@ final class Omissions {
                         .text(connectionsByProduct.size() == 1 ? ", which is" : ", which are")
                         .text(" not shown: godmode found no server or address in this deployment")
                         .end(),
-                    !hasComponentOfType(ComponentType.DATABASE)));
+                    /* isMajor= */ !hasComponentOfType(ComponentType.DATABASE)));
   }
 }
