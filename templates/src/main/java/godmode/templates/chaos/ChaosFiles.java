@@ -168,10 +168,10 @@ public final class ChaosFiles {
   }
 
   /** The part of a script that is the same for every system, and can be read by a linter. */
-  static String head(String fileBaseName) {
-    try (InputStream in = ChaosFiles.class.getResourceAsStream(fileBaseName)) {
+  static String head(String resourceName) {
+    try (InputStream in = ChaosFiles.class.getResourceAsStream(resourceName)) {
       if (in == null) {
-        throw new IllegalStateException(fileBaseName + " is missing from the program");
+        throw new IllegalStateException(resourceName + " is missing from the program");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException defect) {

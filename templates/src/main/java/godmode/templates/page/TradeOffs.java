@@ -26,6 +26,10 @@ final class TradeOffs {
   /** The table of outages has all dependencies, so the choice needs only its best examples. */
   private static final int DEPENDENCIES_SHOWN = 2;
 
+  /**
+   * Stores that only hold copies of data or messages in transit, so waiting for them gains no
+   * consistency.
+   */
   private static final Set<ComponentType> COPIES_AND_QUEUES =
       EnumSet.of(ComponentType.BROKER, ComponentType.CACHE, ComponentType.SEARCH);
 
@@ -65,6 +69,7 @@ final class TradeOffs {
   }
 
   List<Statement> statements() {
+    // If no function depends on anything, there is no choice to report.
     if (page.functions().stream().noneMatch(it -> it.tradeOff().hasDependencies())) {
       return List.of();
     }
@@ -90,10 +95,15 @@ final class TradeOffs {
   /** Classifies a function. */
   private Choice choice(FunctionBehavior function) {
     TradeOff tradeOff = function.tradeOff();
+    // Messages or a schedule start all its work, so no caller waits. The "awaited" components are
+    // those that it cannot do without; the "deferred" ones those that it catches up with later, or
+    // does without.
     if (tradeOff.caller() == TradeOff.Caller.NONE) {
       return tradeOff.awaited().isEmpty() ? choiceOfQueuedWork(function) : Choice.IN_BACKGROUND;
     }
     if (!tradeOff.hasDependencies()) {
+      // Finding no dependency proves independence only if no component's effect on the function is
+      // unknown.
       boolean areAllNeedsKnown =
           page.analysis().graph().nodes().stream().noneMatch(it -> function.isUnknown(it.id()));
       return areAllNeedsKnown ? Choice.ALONE : Choice.UNKNOWN;
@@ -102,7 +112,8 @@ final class TradeOffs {
       return Choice.UNKNOWN;
     }
     if (tradeOff.awaited().isEmpty()) {
-      // Only its traced code can show that a request waits for nothing.
+      // "Traced" means that its code was read, which alone can show that a request waits for
+      // nothing.
       return function.isTraced() ? Choice.GOES_ON : Choice.UNKNOWN;
     }
     return refusesForData(page, function) ? Choice.REFUSES : Choice.STOPS;
@@ -115,12 +126,15 @@ final class TradeOffs {
   static boolean refusesForData(PageContext page, FunctionBehavior function) {
     return function.tradeOff().caller() == TradeOff.Caller.WAITS
         && function.tradeOff().awaited().stream()
-            // Services cache the keys of a token issuer, so requests do not wait for it.
+            // An uncertain need rests only on an address. A need "for tokens" does not count
+            // either: services
+            // cache the keys of a token issuer, so requests do not wait for it.
             .filter(it -> it.certain() && !it.isForTokens())
             .flatMap(it -> page.design().cluster(it.component()).stream())
             .anyMatch(store -> !COPIES_AND_QUEUES.contains(store.type()));
   }
 
+  /** Classifies a function by the worst proven effect that an outage has on its queued work. */
   private static Choice choiceOfQueuedWork(FunctionBehavior function) {
     return function.tradeOff().deferred().stream()
         .filter(ComponentNeed::certain)
@@ -145,6 +159,7 @@ final class TradeOffs {
         && function.deliveries().stream()
             .allMatch(it -> FailedWork.of(it.path()) == FailedWork.RETRIED)
         && function.tradeOff().deferred().stream()
+            // Effects are ordered by harm, and LATE means that the work is only delayed.
             .allMatch(it -> it.effect().compareTo(ComponentNeed.Effect.LATE) <= 0);
   }
 
@@ -156,7 +171,11 @@ final class TradeOffs {
     TradeOff tradeOff = function.tradeOff();
     List<ComponentNeed> certainNeeds =
         (tradeOff.awaited().isEmpty() ? tradeOff.deferred() : tradeOff.awaited())
-            .stream().filter(it -> it.certain() && !it.isForTokens()).toList();
+                // A need proves nothing if it rests only on an address, or only delays the renewal
+                // of tokens.
+                .stream()
+                .filter(it -> it.certain() && !it.isForTokens())
+                .toList();
     Comparator<ComponentNeed> strongestFirst =
         Comparator.comparing((ComponentNeed it) -> it.extent() != ComponentNeed.Extent.ALL)
             .thenComparing(it -> !isDatabase(it.component()))
@@ -222,6 +241,7 @@ final class TradeOffs {
 
   /** Adds the functions, each with the dependencies that prove its choice. */
   private Sentence appendFunctionsAndProof(Sentence sentence, List<FunctionBehavior> functions) {
+    // The key holds the ids of the proving components, and how many requests fail without them.
     Map<List<Object>, List<FunctionBehavior>> functionsByProof = new LinkedHashMap<>();
     for (FunctionBehavior function : functions) {
       List<ComponentNeed> proof = provingNeeds(function);
@@ -259,6 +279,8 @@ final class TradeOffs {
         functions.stream()
             .flatMap(
                 function ->
+                    // A divergent store accepts writes on both sides of a partition. It counts only
+                    // if the function is proven to need it.
                     function.tradeOff().divergent().stream()
                         .filter(
                             store ->
@@ -270,6 +292,10 @@ final class TradeOffs {
         : sentence.text(". But ").names(stores).text(" can accept conflicting writes (AP)");
   }
 
+  /**
+   * Names the functions whose messages can arrive twice at a consumer that is not known to notice
+   * it.
+   */
   private Optional<Statement> duplicatesStatement() {
     List<FunctionBehavior> functions =
         page.functions().stream().filter(it -> !it.repeats().isEmpty()).toList();
@@ -277,8 +303,8 @@ final class TradeOffs {
         .findFirst()
         .map(it -> it.repeats().get(0))
         .map(
-            first ->
-                page.about(first, first.evidence(), first.component())
+            firstCause ->
+                page.about(firstCause, firstCause.evidence(), firstCause.component())
                     .bold("A message can arrive twice")
                     .text(" for " + names(functions, "and"))
                     .cited()

@@ -21,7 +21,7 @@ public final class DurationFormat {
     return String.format(Locale.ROOT, "%.3f", nanos / NANOS_PER_MILLI);
   }
 
-  /** A value of a distribution. */
+  /** Formats a measured value: nanoseconds if {@code isTime}, or else a plain count. */
   public static String value(long value, boolean isTime) {
     return isTime ? length(value) : String.format(Locale.ROOT, "%,d", value);
   }

@@ -47,6 +47,7 @@ public final class RunDiagrams {
     return events.subList(Math.max(0, events.size() - STEPS_MAX), events.size());
   }
 
+  /** Returns the sorted indexes of the nodes at which the events happen or arrive. */
   private static List<Integer> involvedNodes(List<Event> events) {
     Set<Integer> nodes = new LinkedHashSet<>();
     events.forEach(
@@ -101,6 +102,7 @@ public final class RunDiagrams {
       columns.add(
           Map.of("x", x(i), "name", UntrustedTextEscaper.line(timeline.nodes().get(nodes.get(i)))));
     }
+    // A mark is the drawing of one event. It starts at (x1, y1) and ends at (x2, y2).
     List<Map<String, Object>> marks = new ArrayList<>();
     for (Event event : events) {
       Map<String, Object> mark = mark(event, nodes, rowTimes);
@@ -127,6 +129,7 @@ public final class RunDiagrams {
     model.put("top", HEADER_HEIGHT);
     model.put("bottom", bottom);
     List<Map<String, Object>> charts = charts(report, bottom + 2 * ROW_HEIGHT);
+    // A measure that never varies is printed as a line of text instead of a chart.
     List<String> constantMeasures =
         report.distributions().stream()
             .filter(distribution -> distribution.min() == distribution.max())
@@ -159,6 +162,8 @@ public final class RunDiagrams {
   private static boolean mergeIntoExistingLabel(
       List<Map<String, Object>> marks, Map<String, Object> mark) {
     for (Map<String, Object> existing : marks) {
+      // "text" is the visible label, which is empty for an unlabeled mark; "whole" is the uncut
+      // description.
       if (!"".equals(mark.get("text"))
           && !"".equals(existing.get("text"))
           && isSame("x1", existing, mark)
@@ -193,15 +198,20 @@ public final class RunDiagrams {
         event.kind() == Kind.LOST
             ? y(event.at(), rowTimes) + ROW_HEIGHT / 2
             : y(event.arrives(), rowTimes));
+    // Only a node's change of role and an injected fault get a label beside their mark.
     boolean hasLabel = event.kind() == Kind.CHANGE || event.kind() == Kind.FAULT;
     mark.put("text", hasLabel ? UntrustedTextEscaper.clipped(event.text(), LABEL_LENGTH_MAX) : "");
     mark.put("whole", UntrustedTextEscaper.line(event.text()));
     return mark;
   }
 
+  /**
+   * Returns a histogram for each measure that varies, stacked downward from the y coordinate {@code
+   * top}.
+   */
   private static List<Map<String, Object>> charts(SimulationReport report, int top) {
     List<Map<String, Object>> charts = new ArrayList<>();
-    int y = top;
+    int chartTop = top;
     for (Distribution distribution : report.distributions()) {
       // A measure that never varies is printed as a line of text instead.
       if (distribution.min() == distribution.max()) {
@@ -216,7 +226,7 @@ public final class RunDiagrams {
                 "x",
                 COLUMN_WIDTH + i * BAR_WIDTH,
                 "y",
-                y + ROW_HEIGHT + BAR_HEIGHT - height,
+                chartTop + ROW_HEIGHT + BAR_HEIGHT - height,
                 "height",
                 height,
                 "count",
@@ -228,9 +238,9 @@ public final class RunDiagrams {
               "name",
               distribution.name() + (distribution.isSkewed() ? " (log scale)" : ""),
               "y",
-              y + ROW_HEIGHT - 4,
+              chartTop + ROW_HEIGHT - 4,
               "base",
-              y + ROW_HEIGHT + BAR_HEIGHT + ROW_HEIGHT - 4,
+              chartTop + ROW_HEIGHT + BAR_HEIGHT + ROW_HEIGHT - 4,
               "width",
               BAR_WIDTH - 2,
               "end",
@@ -243,7 +253,7 @@ public final class RunDiagrams {
               DurationFormat.value(distribution.p50(), distribution.isTime()),
               "most",
               DurationFormat.value(distribution.max(), distribution.isTime())));
-      y += CHART_HEIGHT;
+      chartTop += CHART_HEIGHT;
     }
     return charts;
   }

@@ -12,6 +12,8 @@ final class AdviceText {
       return;
     }
     text.blank().heading("Recommendations");
-    recommendations.forEach(recommendation -> text.item("  -", 4, recommendation.choice()));
+    int textColumn = 4;
+    recommendations.forEach(
+        recommendation -> text.item("  -", textColumn, recommendation.choice()));
   }
 }

@@ -50,11 +50,12 @@ public final class AnswerOptionsText {
   }
 
   /** The worst gap that an answer opens, and the first step to close it. */
-  public static String gaps(List<Requirement> unmet, ReportRequest request) {
+  public static String gaps(List<Requirement> unmetWorstFirst, ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
-    if (!unmet.isEmpty()) {
-      Requirement worst = unmet.get(0);
-      String moreSuffix = unmet.size() > 1 ? " (and " + (unmet.size() - 1) + " more)" : "";
+    if (!unmetWorstFirst.isEmpty()) {
+      Requirement worst = unmetWorstFirst.get(0);
+      String moreSuffix =
+          unmetWorstFirst.size() > 1 ? " (and " + (unmetWorstFirst.size() - 1) + " more)" : "";
       text.paragraph(
           text.ink()::warn,
           INDENT,

@@ -19,6 +19,7 @@ final class ChangesText {
   private ChangesText() {}
 
   static void print(Review review, ReportRequest request, WrappingTextBuilder text) {
+    // There is no heading, and no section, unless the run compares two versions.
     Optional<String> heading = ChangeHeading.titled(review, request);
     if (heading.isEmpty()) {
       return;
@@ -26,6 +27,7 @@ final class ChangesText {
     List<ChangeRow> rows = ChangeRow.of(review, request);
     text.paragraph(text.ink()::strong, 0, heading.get());
     TransitionsText.print(TransitionRow.of(review, request), request, text);
+    // Rows for findings are always printed; only the other rows are limited.
     long findingCount = rows.stream().filter(row -> row.finding().isPresent()).count();
     int shownCount =
         request.explained() ? rows.size() : (int) Math.min(rows.size(), findingCount + ROWS_MAX);
@@ -44,6 +46,7 @@ final class ChangesText {
     text.blank();
   }
 
+  /** Prints what users lose in a failure after the change, and did not lose before. */
   private static void printLosses(
       List<String> losses, ReportRequest request, WrappingTextBuilder text) {
     int shownCount = request.explained() ? losses.size() : Math.min(losses.size(), ROWS_MAX);

@@ -16,8 +16,10 @@ final class ChecklistText {
     for (ChecklistRow row : rows) {
       String status = WrappingTextBuilder.cell(word(row.status()), STATUS_WIDTH);
       text.item(
+          // The label is the status followed by the item's id, and only the status is colored.
           label -> paint(row.status(), text).on(status) + label.substring(status.length()),
           status + WrappingTextBuilder.cell(row.item().id(), itemWidth),
+          // The reason starts two columns after the widest id.
           STATUS_WIDTH + itemWidth + 2,
           row.status() == ChecklistRow.Status.NOT_APPLICABLE
               ? text.ink()::faint

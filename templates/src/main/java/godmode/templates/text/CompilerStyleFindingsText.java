@@ -45,7 +45,8 @@ final class CompilerStyleFindingsText {
           .computeIfAbsent(
               new SimilarFindings(
                   finding.rule(),
-                  // Variants of one environment share a group.
+                  // An environment that holds several deployments, such as "default/compose",
+                  // counts as one.
                   finding.environments().stream().map(Environment::base).distinct().toList()),
               unused -> new ArrayList<>())
           .add(finding);
@@ -53,6 +54,7 @@ final class CompilerStyleFindingsText {
     groups.values().forEach(printer::printGroup);
   }
 
+  /** The key of a group: the name of the rule, and the environments in which its findings hold. */
   private record SimilarFindings(String rule, List<Environment> environments) {}
 
   private void printGroup(List<Finding> similarFindings) {
@@ -78,6 +80,7 @@ final class CompilerStyleFindingsText {
     String firstAlternative =
         alternative.find() ? fix.action().substring(0, alternative.start()) : fix.action();
     // A cut at a semicolon leaves a sentence without its period.
+    // A fix that was not cut stays as it is.
     return ((firstAlternative.endsWith(".") || firstAlternative.equals(fix.action())
                 ? firstAlternative
                 : firstAlternative + ".")
@@ -91,6 +94,7 @@ final class CompilerStyleFindingsText {
     String place = location.map(position -> position + ": ").orElse("");
     String confidenceSuffix =
         finding.confidence() == Confidence.CERTAIN ? "" : ", " + finding.confidence().word();
+    // Files that name no environment belong to the default one, which is not worth naming.
     String environmentSuffix =
         finding.isOnlyInDefault() ? "" : " in " + FindingText.words(finding.environments());
     output.item(

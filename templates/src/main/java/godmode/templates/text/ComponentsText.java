@@ -74,15 +74,25 @@ final class ComponentsText {
                     + String.join(", ", ids)));
   }
 
+  /**
+   * Returns the number of instances, such as "x3", or "x?" if it is unknown. Users and external
+   * services have none.
+   */
   private static String replicas(Component component) {
-    return component.replicas().value().map(n -> "x" + n).orElse(isOutside(component) ? "" : "x?");
+    return component
+        .replicas()
+        .value()
+        .map(count -> "x" + count)
+        .orElse(isOutside(component) ? "" : "x?");
   }
 
   private void printLine(Component component) {
     int nameWidth =
         widest(
             topology.components().stream()
-                // A service that is only known by its address may have a long host name, which must
+                // A component that is only known by its address may have a long host name, which
+                // must
+                // not widen the column. Stores count all the same.
                 // not widen the column.
                 .filter(
                     candidate ->
@@ -107,6 +117,7 @@ final class ComponentsText {
             + "  "
             + WrappingTextBuilder.cell(replicas(component), replicasWidth)
             + "  ";
+    // The default environment is that of files which name none, so it needs no mention.
     String environmentSuffix =
         component.environments().contains(Environment.DEFAULT)
             ? ""
@@ -132,6 +143,7 @@ final class ComponentsText {
     return component.technology().orElse(isTypeObvious ? "" : component.type().word());
   }
 
+  /** Whether it is not part of the system: its users, or a service that others run. */
   private static boolean isOutside(Component component) {
     return component.type() == ComponentType.USER
         || component.type() == ComponentType.EXTERNAL_SERVICE;
@@ -145,6 +157,7 @@ final class ComponentsText {
   private static String place(Component component) {
     List<DetectionSite> sites = component.detectionSites();
     return sites.stream()
+        // The name of the detector tells which kind of file it read.
         .filter(site -> site.detector().startsWith("compose-") || isManifest(site))
         .min(
             Comparator.comparingLong((DetectionSite site) -> depth(site.at().file()))

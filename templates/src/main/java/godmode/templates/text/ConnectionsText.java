@@ -13,11 +13,15 @@ import java.util.Set;
  * shipping, takes one line.
  */
 final class ConnectionsText {
+
+  /** From this many sources on, the connections to one target are printed as one entry. */
   private static final int MIN_SOURCES_TO_FOLD = 4;
+
   private static final int NAME_WIDTH_MAX = 26;
 
   private ConnectionsText() {}
 
+  /** The component that a connection leads to, and the kind of the connection. */
   private record Target(String id, ConnectionKind kind) {
     static Target of(Connection connection) {
       return new Target(connection.target(), connection.kind());

@@ -38,7 +38,8 @@ final class CounterexampleText {
   private static List<String> linesThatFit(Counterexample counterexample, int columns) {
     List<CounterexampleLine> steps = CounterexampleLine.of(counterexample);
     int availableRows = LINES_MAX - wrappedRows("So: " + counterexample.ending(), columns);
-    List<String> stepLines = steps.stream().map(line -> line(line, true)).toList();
+    boolean showsAllChanges = true;
+    List<String> stepLines = steps.stream().map(line -> line(line, showsAllChanges)).toList();
     if (totalRows(stepLines, columns) <= availableRows) {
       return stepLines;
     }
@@ -55,12 +56,14 @@ final class CounterexampleText {
     // One row is for the note about the omitted steps.
     int usedRows = 1 + wrappedRows(stepLines.get(tailStart), columns);
     // The end may take half of the rows.
+    // The first step never belongs to the end, so that something is left to omit.
     while (tailStart > 1
         && usedRows + wrappedRows(stepLines.get(tailStart - 1), columns) <= 1 + availableRows / 2) {
       tailStart--;
       usedRows += wrappedRows(stepLines.get(tailStart), columns);
     }
     int headEnd = 0;
+    // At least one step stays omitted.
     while (headEnd < tailStart - 1
         && usedRows + wrappedRows(stepLines.get(headEnd), columns) <= availableRows) {
       usedRows += wrappedRows(stepLines.get(headEnd), columns);

@@ -14,6 +14,10 @@ final class DeliveriesText {
 
   private DeliveriesText() {}
 
+  /**
+   * Prints one row for each path. With {@code --explain} ({@code isExplained}), all paths and their
+   * details are shown.
+   */
   static void print(ShownSystem system, boolean isExplained, WrappingTextBuilder text) {
     List<DeliveryRow> rows = system.deliveries();
     if (rows.isEmpty()) {

@@ -46,13 +46,21 @@ final class FailuresText {
   private static final int ROW_NAMES_MAX = 4;
   private static final int ROWS_MAX = 12;
 
-  /** Further reasons would push the risks off a screen of 40 lines. */
+  /**
+   * The last line of the output at which the reasons of another store may start. Further reasons
+   * would push the risks off a screen of 40 lines.
+   */
   private static final int REASONS_UNTIL_LINE = 33;
 
   private final FailureTable table;
   private final WrappingTextBuilder output;
+
+  /** Whether {@code --explain} was given, which asks for the complete report. */
   private final boolean isExplained;
+
   private final List<Integer> columnWidths;
+
+  /** The width of the first column, which holds the names of the stores. */
   private final int nameWidth;
 
   private FailuresText(FailureTable table, WrappingTextBuilder text, boolean isExplained) {
@@ -97,6 +105,7 @@ final class FailuresText {
   /** Which of several deployments the report opens with, and why. */
   private static void printDeploymentChoice(
       Review review, ShownSystem system, WrappingTextBuilder text) {
+    // A single deployment leaves nothing to choose.
     if (system.isOnly()) {
       return;
     }
@@ -115,6 +124,7 @@ final class FailuresText {
       Review review, ReportedRisks risks, ReportRequest request, WrappingTextBuilder text) {
     Map<Environment, List<StoreAnalysis>> deployments = FailureTable.byDeployment(review);
     Optional<MainDeployment> main = FailureTable.mainAmong(deployments, review);
+    // Without --explain, the table covers the main deployment, and the others get a summary each.
     boolean showsOnlyMain = main.isPresent() && !request.explained();
     List<StoreAnalysis> shownStores =
         showsOnlyMain
@@ -133,6 +143,7 @@ final class FailuresText {
       Map<Environment, List<StoreAnalysis>> deployments, WrappingTextBuilder text) {
     text.separated().heading("Other deployments");
     deployments.entrySet().stream()
+        // Deployments for development come last.
         .sorted(Comparator.comparing(it -> it.getKey().isForDevelopment()))
         .limit(NAMES_MAX)
         .forEach(it -> text.item("", 4, SummaryLines.of(it.getKey(), it.getValue())));
@@ -148,6 +159,8 @@ final class FailuresText {
     List<FailureTable.Section> hiddenSections = new ArrayList<>();
     int printedRows = 0;
     for (FailureTable.Section section : table.sections()) {
+      // A section has no rows if all its stores have the same outcomes in an earlier one. A note
+      // below names such sections, and those beyond the limit.
       if (printedRows >= ROWS_MAX && !isExplained && !section.rows().isEmpty()) {
         hiddenSections.add(section);
       } else if (!section.rows().isEmpty()) {
@@ -159,7 +172,11 @@ final class FailuresText {
     legend();
     output.separated();
     List<OutcomeReasons> reasons = OutcomeReasons.of(table, isExplained);
-    printReasons(isExplained ? reasons : OutcomeReasons.besides(risks.shown(false), reasons));
+    // The short report leaves out the reasons that its list of risks already states.
+    printReasons(
+        isExplained
+            ? reasons
+            : OutcomeReasons.besides(risks.shown(/* complete= */ false), reasons));
     table.notes().forEach(note -> output.paragraph(0, note));
     printOmissionNote(
         "Environments with other outcomes, shown with --explain: %s.",
@@ -240,6 +257,7 @@ final class FailuresText {
   }
 
   private void section(FailureTable.Section section) {
+    // Sections need a title only if some file names an environment.
     if (table.namesEnvironments()) {
       output.append(section.equals(table.sections().get(0)) ? "" : "\n");
       output.paragraph(
@@ -248,6 +266,7 @@ final class FailuresText {
           "In " + names(section.environments().stream().map(Environment::name).toList()));
     }
     section.rows().forEach(this::row);
+    // "Repeated" counts the further stores that have the same row in an earlier section.
     if (section.repeated() > 0) {
       output.paragraph(
           output.ink()::faint,
@@ -259,6 +278,7 @@ final class FailuresText {
   /** Whether a row shows the number of its stores, and their names below it. */
   private static boolean showsStoreCount(FailureTable.Row row, int availableWidth) {
     return row.names().size() > 1
+        // size() is the suffix with the number of members, such as " (3)".
         && WrappingTextBuilder.width(String.join(", ", row.names()) + row.size()) > availableWidth;
   }
 
@@ -301,6 +321,7 @@ final class FailuresText {
           2,
           output.ink()::faint,
           store.environments().isEmpty() ? "" : "in " + store.environments());
+      // Each location is cited only once for a store.
       Set<SourceLocation> citedLocations = new HashSet<>();
       store.reasons().forEach(reason -> reason(reason, citedLocations));
       printNames("affects", isExplained ? store.affects() : List.of());
@@ -309,6 +330,7 @@ final class FailuresText {
     }
     if (shownCount < reasonsOfStores.size()) {
       int hiddenStoreCount =
+          // An entry stands for its own store and for those with the same reasons ("alike").
           reasonsOfStores.subList(shownCount, reasonsOfStores.size()).stream()
               .mapToInt(it -> 1 + it.alike().size())
               .sum();

@@ -135,6 +135,7 @@ final class FindingText {
     for (FindingGroup component : shown) {
       output.paragraph(2, component.first().what() + component.repetition());
       output.paragraph(output.ink()::faint, 4, places(component.first()));
+      // Only the first component gets an excerpt of the source.
       if (component.equals(shown.get(0))) {
         firstPlace(first).ifPresent(at -> printExcerpt(first, at));
       }
@@ -155,6 +156,7 @@ final class FindingText {
       return;
     }
     item("why", first.because());
+    // Fixes that differ only in names are printed once.
     if (group.hasOneFix()) {
       item("fix", first.fix() + " The others likewise.");
     } else {
@@ -162,6 +164,7 @@ final class FindingText {
           .flatMap(component -> component.findings().stream())
           .map(Finding::fix)
           .distinct()
+          // As with the components, one fix beyond the limit is allowed.
           .limit(SHOWN_MAX + 1)
           .forEach(fix -> item("fix", fix));
     }
@@ -209,6 +212,7 @@ final class FindingText {
   }
 
   private void environments(Finding finding) {
+    // Files that name no environment belong to the default one, which is not worth naming.
     if (!finding.isOnlyInDefault()) {
       item("in", words(finding.environments()));
     }
@@ -261,7 +265,12 @@ final class FindingText {
     };
   }
 
-  /** A place and what it says. */
+  /**
+   * A fact that supports a finding.
+   *
+   * @param at the place in a file that shows it; empty if there is none
+   * @param text the fact, such as {@code members = 4}
+   */
   private record Row(Optional<SourceLocation> at, String text) {
     String where() {
       return at.map(SourceLocation::toString).orElse("");
@@ -270,6 +279,7 @@ final class FindingText {
 
   /** What the finding rests on; below each of the first places, the line that stands there. */
   private void printSupportingFacts(Finding finding, int column) {
+    // The origins are labels that say how the fact became known, such as the name of a detector.
     Map<Row, Set<String>> originsByRow = new LinkedHashMap<>();
     for (SupportingFact fact : finding.supportingFacts()) {
       originsByRow
@@ -348,6 +358,7 @@ final class FindingText {
             + " ".repeat(Math.max(0, factWidth - WrappingTextBuilder.width(row.text())))
             + "  "
             + origins;
+    // Two spaces separate the place, the fact and its origins.
     if (column + placeWidth + 2 + factWidth + 2 + WrappingTextBuilder.width(origins)
         <= output.columns()) {
       String gap = " ".repeat(Math.max(0, placeWidth - WrappingTextBuilder.width(row.where())) + 2);

@@ -16,6 +16,7 @@ public final class FixText {
 
   /** How many of the findings that a report shows have an edit. */
   static void count(Review review, ReportRequest request, WrappingTextBuilder text) {
+    // The gate leaves out known findings, such as those in the baseline.
     List<Finding> fixable =
         request.gate().newFindings(review.findings()).stream()
             .filter(request.fixes()::hasEdit)
@@ -67,7 +68,11 @@ public final class FixText {
         "No edit for ", finding.rule() + " on " + finding.subject() + ": " + reason + ".", request);
   }
 
-  /** Why an edit was left out, and which options include it. */
+  /**
+   * Why an edit was left out, and which options include it.
+   *
+   * @param isRisk whether the command fixes the report's risks, for which it asks at a prompt
+   */
   public static String withheld(
       Finding finding, boolean isRisk, Fix.Applicability applicability, ReportRequest request) {
     String reason =
@@ -91,6 +96,7 @@ public final class FixText {
     int lineStart = 0;
     String separator = "";
     for (String word : UntrustedTextEscaper.line(text).split(" ", -1)) {
+      // The separator is empty before the first word, which always stays beside the label.
       if (!separator.isEmpty()
           && out.length() - lineStart + 1 + word.length() > request.columns()) {
         lineStart = out.append('\n').length();

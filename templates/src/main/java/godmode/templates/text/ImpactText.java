@@ -19,15 +19,21 @@ final class ImpactText {
 
   private ImpactText() {}
 
+  /**
+   * Prints the impact of outages; {@code isComplete} is set by {@code --explain} and lifts the
+   * limits.
+   */
   static void print(ShownSystem system, boolean isComplete, WrappingTextBuilder text) {
-    List<ImpactRow> components = system.components(isComplete);
-    List<ImpactRow> faults = system.faults(isComplete);
-    if (components.isEmpty() && faults.isEmpty()) {
+    List<ImpactRow> componentOutages = system.components(isComplete);
+    List<ImpactRow> nodeAndZoneFaults = system.faults(isComplete);
+    if (componentOutages.isEmpty() && nodeAndZoneFaults.isEmpty()) {
       return;
     }
     int shownCount =
-        isComplete ? components.size() : Math.min(components.size(), COMPONENT_ROWS_MAX);
-    int omittedCount = components.size() - shownCount;
+        isComplete
+            ? componentOutages.size()
+            : Math.min(componentOutages.size(), COMPONENT_ROWS_MAX);
+    int omittedCount = componentOutages.size() - shownCount;
     text.item(
         text.ink()::strong,
         system.titled("What users lose"),
@@ -36,8 +42,8 @@ final class ImpactText {
         omittedCount == 0
             ? ""
             : "(--explain has " + ValueFormat.count(omittedCount, "more case") + ")");
-    components.subList(0, shownCount).forEach(row -> row(row, isComplete, text));
-    faults.forEach(row -> row(row, isComplete, text));
+    componentOutages.subList(0, shownCount).forEach(row -> row(row, isComplete, text));
+    nodeAndZoneFaults.forEach(row -> row(row, isComplete, text));
     system.analysis().notes().forEach(note -> text.paragraph(text.ink()::faint, 0, note));
     text.blank();
   }
@@ -45,6 +51,7 @@ final class ImpactText {
   private static void row(ImpactRow row, boolean isComplete, WrappingTextBuilder text) {
     text.item("  If", INDENT, row.when() + ": " + row.effects());
     if (isComplete) {
+      // A path is a chain of dependencies along which the outage reaches users.
       List<String> paths = row.paths();
       paths.stream()
           .limit(PATHS_MAX)

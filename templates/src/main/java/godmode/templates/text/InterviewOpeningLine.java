@@ -18,10 +18,12 @@ public final class InterviewOpeningLine {
         review.shownDesign().services().stream().filter(it -> it.type().answersRequests()).count();
     long storeCount =
         ReviewedStore.all(List.of(review.shownDesign())).stream()
+            // A store without a role holds no application data, such as a broker's ZooKeeper.
             .filter(it -> StoreRole.of(it.design(), it.cluster()).isPresent())
             .count();
     int deploymentCount = ChosenDeployment.candidates(review.designs()).size();
     int fileCount = request.filesRead().orElse(0);
+    // With several deployments, the counts of one of them would not describe the system.
     return WrappingTextBuilder.of(request)
         .heading(
             review.system()

@@ -27,6 +27,8 @@ public final class ModelCheckText {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     Environment environment = simulation.environment();
     text.heading(
+        // A model of the whole system has no subject. The default environment, that of files which
+        // name none, is not named.
         simulation.rule()
             + (simulation.subject().isEmpty() ? "" : " on " + simulation.subject())
             + (environment.equals(Environment.DEFAULT) ? "" : " in " + environment.name()));
@@ -39,6 +41,10 @@ public final class ModelCheckText {
         this::found, this::exhausted, this::spent, notModeled -> text.line(notModeled.why()));
   }
 
+  /**
+   * Prints the guarantee that was checked, and the limits of the model, such as its number of
+   * nodes.
+   */
   private void printClaim(String claim, List<String> bounds) {
     text.paragraph(2, claim);
     text.paragraph(text.ink()::faint, 2, "tried: " + String.join(", ", bounds));
@@ -59,6 +65,7 @@ public final class ModelCheckText {
     }
     text.item(text.ink()::bad, "   =>", 6, text.ink()::strong, counterexample.ending());
     text.blank();
+    // A replayed execution may end without a violation.
     if (counterexample.endsInViolation()) {
       text.paragraph(
           0,
@@ -76,6 +83,8 @@ public final class ModelCheckText {
         "Holds: every schedule within these bounds was tried, "
             + count(exhausted.states())
             + ", and none goes wrong.");
+    // reached() lists the relevant situations that occurred; without any, the guarantee holds
+    // vacuously.
     text.paragraph(
         0,
         exhausted.reached().isEmpty()
@@ -100,6 +109,7 @@ public final class ModelCheckText {
     return switch (unfinished.limit()) {
       case STATES -> "the limit of states was reached, after " + count(unfinished.states());
       case MEMORY -> "the limit of memory was reached, after " + count(unfinished.states());
+      // WATCH means that a timeout or an interrupt stopped the search.
       case WATCH -> "stopped after " + count(unfinished.states());
     };
   }

@@ -10,7 +10,12 @@ import java.util.Map;
 public final class NewDesignSummaryText {
   private NewDesignSummaryText() {}
 
-  /** Empty for a system that files deploy. */
+  /**
+   * Returns the summary; empty for a system that files deploy.
+   *
+   * @param commands the {@code godmode generate} commands that write manifests for the planned
+   *     stores
+   */
   public static String of(Review review, List<String> commands, ReportRequest request) {
     Map<String, String> settings = PlannedStoreSettings.of(review);
     if (settings.isEmpty()) {
