@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-// PLACEHOLDER
 /**
  * Builds the diagram of the HTML page. It starts from the boxes and arrows of the topology, and
  * adds the shared parts, entry points and dependencies of each deployment. Deployments are

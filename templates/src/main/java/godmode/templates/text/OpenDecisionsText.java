@@ -31,7 +31,7 @@ public final class OpenDecisionsText {
     printDecisions(shown, legalValues, text);
     text.item(
         "  …",
-        4,
+        /* column= */ 4,
         open.size()
             - shown.size()
             + " more. 'godmode distributed' asks them one by one, --cap and the other parts list"
@@ -48,28 +48,30 @@ public final class OpenDecisionsText {
     text.heading("Open questions (" + open.size() + ")");
     text.paragraph(
         text.ink()::faint,
-        2,
+        /* indent= */ 2,
         "answer at a terminal with 'godmode distributed', or with --set, or with --answers FILE");
   }
 
   private static void printDecisions(
       List<OpenDecision> open, AllowedDecisionValues legalValues, WrappingTextBuilder text) {
     for (OpenDecision decision : open) {
-      text.item("  ?", 4, decision.question());
+      text.item("  ?", /* column= */ 4, decision.question());
       List<String> values = legalValues.of(decision);
       text.item(
           text.ink()::faint,
           "    --set",
-          10,
+          /* column= */ 10,
           text.ink()::faint,
           decision.path() + "=" + values(values));
     }
   }
 
+  /** Joins the allowed answers with "|"; an ellipsis stands for free text. */
   private static String values(List<String> legalValues) {
     return legalValues.isEmpty()
         ? "…"
         : legalValues.stream()
+            // The answer "stale-at-most" takes a duration, so it is shown with an example.
             // This answer takes a duration, so it is shown with an example.
             .map(value -> value.equals(AnswerChoices.STALE) ? "'" + value + " 5s'" : value)
             .collect(Collectors.joining("|"));

@@ -53,7 +53,10 @@ public final class QuestionText {
             + "]";
     text.blank();
     List<String> currentBehavior = question.consequences().today();
+    // The user function, such as "place an order", that the question is about, if any.
     Optional<String> function = FunctionQuestions.functionOf(question);
+    // If the current behavior is known, it is described first, and the question follows it. The
+    // question about experiments uses the same list for warnings, which describe no behavior.
     // If the current behavior is known, it is described first, and the question follows it.
     boolean isBehaviorFirst =
         !currentBehavior.isEmpty() && question.topic() != QuestionTopic.EXPERIMENTS;
@@ -75,6 +78,7 @@ public final class QuestionText {
     }
     printFacts(question.detected(), text);
     currentBehavior.forEach(sentence -> text.item("    -", INDENT + 2, sentence));
+    // What was detected about a function may be wrong, so the user is told how to correct it.
     if (function.isPresent()) {
       text.paragraph(
           colors::good,
@@ -102,7 +106,7 @@ public final class QuestionText {
     // One fact beyond the limit takes no more room than the line that would count it.
     int shownCount = placesByFact.size() == FACTS_SHOWN + 1 ? placesByFact.size() : FACTS_SHOWN;
     int roomForFact = output.columns() - INDENT - PLACE_WIDTH - 2;
-    int widest =
+    int columnWidth =
         Math.min(
             roomForFact,
             placesByFact.keySet().stream()
@@ -115,7 +119,7 @@ public final class QuestionText {
         .forEach(
             fact -> {
               String text =
-                  " ".repeat(INDENT) + WrappingTextBuilder.cell(fact.getKey(), widest) + "  ";
+                  " ".repeat(INDENT) + WrappingTextBuilder.cell(fact.getKey(), columnWidth) + "  ";
               int roomForPlace = output.columns() - WrappingTextBuilder.width(text);
               output.painted(output.ink()::faint, text + firstPlace(fact.getValue(), roomForPlace));
             });
@@ -151,39 +155,46 @@ public final class QuestionText {
   }
 
   /**
-   * The legal answers, each as one or more lines; the last is for who does not know.
+   * Returns the text of each allowed answer, as one or more lines.
    *
-   * @param numbered whether each is numbered, from 1, and the last 0
+   * @param mayNotKnow whether to add the answer "not sure" at the end, which takes the safe value
+   * @param numbered whether the answers are numbered, from 1, with 0 for "not sure"
    */
   public static List<String> choices(
       QuestionField field, boolean mayNotKnow, boolean numbered, ReportRequest request) {
-    int widest =
+    int columnWidth =
         field.choices().stream()
             .mapToInt(it -> WrappingTextBuilder.width(it.value()))
             .max()
             .orElse(0);
     if (mayNotKnow) {
-      widest = Math.max(widest, NOT_KNOWN.length());
+      columnWidth = Math.max(columnWidth, NOT_KNOWN.length());
     }
     List<String> lines = new ArrayList<>();
     int number = 1;
     for (AnswerChoice choice : field.choices()) {
-      lines.add(choice(number, choice.value(), choice.label(), widest, numbered, request));
+      lines.add(choice(number, choice.value(), choice.label(), columnWidth, numbered, request));
       number++;
     }
     if (mayNotKnow) {
       String label = "use " + field.safe() + " and record an open risk";
-      lines.add(choice(0, NOT_KNOWN, label, widest, numbered, request));
+      lines.add(choice(0, NOT_KNOWN, label, columnWidth, numbered, request));
     }
     return lines;
   }
 
   private static String choice(
-      int number, String value, String label, int widest, boolean numbered, ReportRequest request) {
+      int number,
+      String value,
+      String label,
+      int columnWidth,
+      boolean numbered,
+      ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
+    // One-digit numbers are padded to line up with two-digit ones.
     String numberText = numbered ? (number > 9 ? "" : " ") + number + " " : "";
     String labelText = " ".repeat(numbered ? INDENT - 1 : INDENT) + numberText + value;
-    text.item(labelText, INDENT + numberText.length() + widest + 1, label);
+    text.item(labelText, INDENT + numberText.length() + columnWidth + 1, label);
     return text.toString().stripTrailing();
   }
 
@@ -199,9 +210,11 @@ public final class QuestionText {
 
   private static String hint(QuestionField field, String proposalPrefix, ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
+    // A field without choices takes free text, so it needs an example.
     if (field.choices().isEmpty() && !field.example().isEmpty()) {
       text.paragraph(INDENT, "for example: " + field.example());
     }
+    // Enter accepts the proposal if there is one, and otherwise leaves an optional field empty.
     if (field.proposal().isEmpty() && field.role() == QuestionField.Role.OPTIONAL) {
       text.paragraph(INDENT, "Enter skips it.");
     }
@@ -215,6 +228,8 @@ public final class QuestionText {
   /**
    * A line of a form.
    *
+   * @param label the name of the field
+   * @param value its current answer; "-" if it may stay empty, "?" if it is still needed
    * @param column where values begin, counted from the label
    */
   public record Row(String label, String value, int column) {
@@ -229,9 +244,9 @@ public final class QuestionText {
   /** The lines of a form: what each field says now. */
   public static List<Row> rows(
       List<QuestionField> fields, Map<String, String> answersByPath, ReportRequest request) {
-    int widest =
+    int columnWidth =
         fields.stream().mapToInt(field -> WrappingTextBuilder.width(field.label())).max().orElse(0);
-    int column = Math.min(widest, request.columns() / 3);
+    int column = Math.min(columnWidth, request.columns() / 3);
     List<Row> rows = new ArrayList<>();
     for (QuestionField field : fields) {
       String answer = answersByPath.getOrDefault(field.path(), "");
@@ -266,6 +281,7 @@ public final class QuestionText {
   public static String why(Question question, ReportRequest request) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     text.paragraph(INDENT, question.topic().explanation());
+    // A single field lists its choices at the prompt, while a form of several fields does not.
     if (question.fields().size() > 1) {
       question.fields().stream()
           .filter(field -> !field.choices().isEmpty())
@@ -292,10 +308,10 @@ public final class QuestionText {
   }
 
   private static void printChoices(List<AnswerChoice> choices, WrappingTextBuilder text) {
-    int widest =
+    int columnWidth =
         choices.stream().mapToInt(it -> WrappingTextBuilder.width(it.value())).max().orElse(0);
     for (AnswerChoice choice : choices) {
-      text.item(" ".repeat(INDENT + 2) + choice.value(), INDENT + widest + 4, choice.label());
+      text.item(" ".repeat(INDENT + 2) + choice.value(), INDENT + columnWidth + 4, choice.label());
     }
   }
 
@@ -322,7 +338,7 @@ public final class QuestionText {
         text.item(
             text.ink()::good,
             "    Recommended:",
-            INDENT + 13,
+            INDENT + "Recommended: ".length(),
             text.ink()::good,
             recommendation.choice());
         recommendation.rejected().stream()
@@ -332,7 +348,7 @@ public final class QuestionText {
                     text.item(
                         text.ink()::faint,
                         "    Rejected:",
-                        INDENT + 13,
+                        INDENT + "Recommended: ".length(),
                         text.ink()::faint,
                         alternative.what() + ": " + alternative.why()));
       }
@@ -350,7 +366,7 @@ public final class QuestionText {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     text.blank();
     text.paragraph(text.ink()::strong, INDENT, "Design status");
-    int widest = aspects.stream().mapToInt(it -> it.name().length()).max().orElse(0);
+    int columnWidth = aspects.stream().mapToInt(it -> it.name().length()).max().orElse(0);
     for (Aspect aspect : aspects) {
       WrappingTextBuilder.Paint paint =
           switch (aspect.state()) {
@@ -359,7 +375,7 @@ public final class QuestionText {
             case DISCARD, CRASH -> text.ink()::warn;
           };
       String state = String.format(Locale.ROOT, "    %-13s  ", word(aspect.state()));
-      String name = String.format(Locale.ROOT, "%-" + widest + "s  ", aspect.name());
+      String name = String.format(Locale.ROOT, "%-" + columnWidth + "s  ", aspect.name());
       text.item(
           paint,
           (state + name).stripTrailing(),

@@ -20,7 +20,7 @@ final class ReadFilesText {
             + (describingFileCount == 1 ? " describes" : " describe")
             + " the system.";
     text.paragraph(
-        0,
+        /* indent= */ 0,
         request.filesRead().isPresent()
             ? "Read " + ValueFormat.count(request.filesRead().getAsInt(), "file") + "; " + sentence
             : sentence);
@@ -37,7 +37,7 @@ final class ReadFilesText {
     text.item(
         text.ink()::strong,
         review.system() + ":",
-        2,
+        /* column= */ 2,
         WrappingTextBuilder.Paint.NONE,
         ValueFormat.count(topology.components().size(), "component")
             + ", "
@@ -45,6 +45,10 @@ final class ReadFilesText {
             + files);
   }
 
+  /**
+   * Returns the places where components, connections, topics and guards (locks, leader elections
+   * and scheduled jobs) were detected.
+   */
   private static Stream<SourceLocation> places(Topology topology) {
     return Stream.of(
             topology.components().stream().flatMap(c -> c.detectionSites().stream()),

@@ -43,6 +43,7 @@ final class RemainingText {
    * @param review with all findings, since hidden and known ones count for the verdict
    */
   static void print(Review review, ReportRequest request, WrappingTextBuilder output) {
+    // If a part of this program failed, findings may be missing, so the list would be incomplete.
     if (review.verdict() == Verdict.SOUND || review.isDefective()) {
       return;
     }
@@ -62,6 +63,7 @@ final class RemainingText {
   /** No command meets a requirement, so these steps name none. */
   private void requirements() {
     List<RequirementRow> rows = RequirementRow.of(review);
+    // A gap is a requirement that the files show to be unmet or at risk.
     String gaps = counts(rows, Requirement.Status::isGap);
     if (!gaps.isEmpty()) {
       output.item("-", 2, "Change the system, or require less in the design record: " + gaps + ".");
@@ -95,6 +97,7 @@ final class RemainingText {
             .filter(RequirementRule.class::isInstance)
             .map(Rules::name)
             .collect(Collectors.toSet());
+    // Findings below WARNING do not affect the verdict.
     List<Finding> blocking =
         review.findings().stream()
             .filter(
@@ -129,6 +132,7 @@ final class RemainingText {
   }
 
   private void decisions() {
+    // The first segment of a decision's path is its section in the design record.
     List<String> sections =
         review.open().stream()
             .map(it -> DesignRecordKey.split(it.path()).get(0))
@@ -144,6 +148,8 @@ final class RemainingText {
           "godmode distributed");
     }
     Design design = review.design();
+    // The system has functions (what users do, such as placing an order), but the design record
+    // requires nothing: it lists no operations, and promises nothing for any function.
     // The system has functions, but the design record requires nothing of any of them.
     if (!design.functions().isEmpty()
         && design.operations().isEmpty()
@@ -152,6 +158,7 @@ final class RemainingText {
     }
   }
 
+  /** Prints the steps for the components and files that no rule could judge. */
   private void unchecked() {
     List<UncheckedPart> inShownDeployment =
         review.unchecked().stream().filter(this::isInShownDeployment).toList();
@@ -185,6 +192,8 @@ final class RemainingText {
       output.item(
           "-", 2, "Then do the same for the other deployments; that run prints the command.");
     }
+    // A part without a name stands for the whole system, and cannot be recorded as reviewed. If no
+    // function is known, naming one gives the checks something to apply to.
     // A part without a name cannot be recorded as reviewed.
     if (review.design().functions().isEmpty()
         && parts.stream().anyMatch(it -> it.name().isEmpty())) {
@@ -201,6 +210,8 @@ final class RemainingText {
   /** Whether it belongs to the deployment that the documents describe. */
   private boolean isInShownDeployment(UncheckedPart part) {
     Design design = review.shownDesign();
+    // A part without a subject is a file, which counts unless only other deployments use it.
+    // Otherwise the subject is a store (cluster) or a service.
     return part.subject().isEmpty()
         ? part.at().filter(it -> review.topology().isForeign(it, design.environment())).isEmpty()
         : design.cluster(part.subject()).isPresent() || design.service(part.subject()).isPresent();

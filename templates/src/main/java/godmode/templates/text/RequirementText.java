@@ -29,6 +29,7 @@ final class RequirementText {
     }
     text.heading("Requirements");
     for (RequirementRow row : rows) {
+      // A row merges requirements that differ only in their subject, so the first stands for all.
       Requirement.Status status = row.first().status();
       String label = "  " + status.word();
       text.item(
@@ -84,6 +85,7 @@ final class RequirementText {
     text.blank();
   }
 
+  /** Counts the requirements with a matching status; a row holds one for each of its subjects. */
   static int count(List<RequirementRow> rows, Predicate<Requirement.Status> isCounted) {
     return rows.stream()
         .filter(it -> isCounted.test(it.first().status()))
@@ -105,6 +107,8 @@ final class RequirementText {
   static void failures(Review review, WrappingTextBuilder text) {
     List<ReviewedStore> stores =
         ReviewedStore.all(review.designs()).stream()
+            // This leaves out stores that only development setups run, and those that only serve
+            // other infrastructure.
             .filter(it -> it.isInScope() && it.holdsApplicationData())
             .toList();
     if (stores.isEmpty()) {

@@ -11,7 +11,11 @@ final class RisksText {
 
   private RisksText() {}
 
-  /** Prints the greatest risks, or all of them with their steps if it is complete. */
+  /**
+   * Prints the greatest risks.
+   *
+   * @param isComplete whether to print all risks instead, each with its whole fix
+   */
   static void print(ReportedRisks risks, boolean isComplete, WrappingTextBuilder text) {
     List<RiskRow> rows = risks.rows();
     List<RiskRow> shown = risks.shown(isComplete);
@@ -21,7 +25,7 @@ final class RisksText {
     text.item(
         text.ink()::strong,
         risks.title(),
-        0,
+        /* column= */ 0,
         text.ink()::faint,
         shown.size() < rows.size()
             ? "(" + shown.size() + " of " + rows.size() + "; --explain lists all)"
@@ -33,12 +37,16 @@ final class RisksText {
 
   /** The greatest risks without their fixes. */
   static void brief(ReportedRisks risks, WrappingTextBuilder text) {
-    List<RiskRow> shown = risks.shown(false);
+    List<RiskRow> shown = risks.shown(/* complete= */ false);
     if (shown.isEmpty()) {
       return;
     }
     text.item(
-        text.ink()::strong, risks.title(), 0, text.ink()::faint, "(--failures shows the fixes)");
+        text.ink()::strong,
+        risks.title(),
+        /* column= */ 0,
+        text.ink()::faint,
+        "(--failures shows the fixes)");
     for (int i = 0; i < shown.size(); i++) {
       RiskRow row = shown.get(i);
       text.item((i + 1) + ".", INDENT, row.text() + row.at().map(at -> " (" + at + ")").orElse(""));
@@ -49,6 +57,8 @@ final class RisksText {
   private static void row(int rank, RiskRow row, boolean isComplete, WrappingTextBuilder text) {
     String label = rank + ".";
     int indent = Math.max(INDENT, label.length() + 1);
+    // A finding in the same report already has this risk's cause and fix, so the row only refers to
+    // it.
     if (row.finding().isPresent()) {
       Finding finding = row.finding().get();
       boolean repeatsMessage = finding.what().equals(row.risk().message());

@@ -48,6 +48,10 @@ public final class RuleTraceText {
     return out.toString();
   }
 
+  /**
+   * Whether a rule's subject has the id, or is a connection or a message channel of the component
+   * with that id.
+   */
   private static boolean isAbout(RuleSubject subject, String id) {
     return subject.id().equals(id)
         || (subject instanceof DependencyLink link

@@ -30,12 +30,16 @@ public final class RulesText {
           metadata.title() + (stability == Stability.STABLE ? "" : " (" + stability.word() + ")"));
       String inputNames = inputNames(rule);
       if (!inputNames.isEmpty()) {
-        text.item(text.ink()::faint, "  reads", 9, text.ink()::faint, inputNames);
+        text.item(text.ink()::faint, "  reads", /* column= */ 9, text.ink()::faint, inputNames);
       }
     }
     return text.toString();
   }
 
+  /**
+   * Lists the attributes that a rule reads. Those that only a person can provide are marked as
+   * asked.
+   */
   private static String inputNames(Rule rule) throws IOException {
     return RuleInputs.of(rule).stream()
         .map(attribute -> attribute.name() + (attribute.isDecision() ? " (asked)" : ""))

@@ -22,6 +22,7 @@ final class SectionText {
   static void print(
       SectionView view, Review review, ReportRequest request, WrappingTextBuilder text) {
     text.heading(view.part().flag() + ": " + view.part().title() + " of " + review.system());
+    // The CAP section shows requirements and failure effects instead of a list of facts.
     if (view.part() == ReviewSection.CAP) {
       cap(view, review, request, text);
       return;
@@ -31,6 +32,7 @@ final class SectionText {
     }
     boolean hasSeveralEnvironments = review.designs().size() > 1;
     String currentSubject = "";
+    // The facts are grouped by subject, and each subject is printed once as a heading.
     for (SectionView.Row row : view.facts()) {
       if (!row.fact().subject().equals(currentSubject)) {
         currentSubject = row.fact().subject();
@@ -60,6 +62,8 @@ final class SectionText {
     ChecklistText.print(view.checklist(), text);
     List<Finding> findings =
         SectionFindingFilter.of(review, view.part().items()).stream()
+            // Without --explain, a finding is left out if a requirement above already says the
+            // same.
             .filter(it -> request.explained() || !RequirementRow.repeats(rows, it))
             .toList();
     if (!findings.isEmpty()) {

@@ -46,6 +46,7 @@ public final class SessionSummary {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     field(text, "DISTRIBUTED SYSTEM: " + headline.system());
     line(text, "Topology", headline.topology(), "Nodes", headline.nodes());
+    // PACELC is an addition to the CAP choice, so it is left out if the files do not show it.
     String pacelc =
         hasValue(headline.pacelc()) && !headline.pacelc().equals(ReviewHeadline.UNKNOWN)
             ? " | PACELC: " + headline.pacelc()
@@ -54,13 +55,15 @@ public final class SessionSummary {
         text, "CAP choice: " + choice(headline.cap(), review) + unknownFunctions(review) + pacelc);
     String level =
         ConsistencyRequirement.of(review)
+            // If the decisions contradict each other, the summary says that instead of naming a
+            // level.
             .filter(unused -> !headline.consistency().equals(ReviewHeadline.CONTRADICTION))
             .map(ConsistencyRequirement::phrase)
             .orElseGet(() -> withoutLevel(headline, review));
     field(text, "Consistency: " + level + operations);
     line(text, "Consensus", headline.consensus(), "Quorum", headline.quorum());
     line(text, "Sharding", headline.sharding(), "Partition key", headline.partitionKey());
-    line(text, "Conflict resolution", headline.conflicts(), "");
+    line(text, "Conflict resolution", headline.conflicts(), /* suffix= */ "");
     line(text, "Leader election", headline.leader(), "Fencing", headline.fencing());
     text.raw(
         "Verdict: "
@@ -74,6 +77,8 @@ public final class SessionSummary {
       field(text, "Artifacts: " + String.join(", ", folderSummaries(request.artifacts())));
     }
     List<String> proposals = new ArrayList<>(proposals(review.declared()));
+    // The summary shows no consistency level in this case, so there is none to attribute to a
+    // proposal.
     if (!hasValue(headline.consistency())) {
       proposals.remove("consistency");
     }
@@ -90,7 +95,11 @@ public final class SessionSummary {
     output.item(words[0], 2, words[1]);
   }
 
-  /** A level is undecided only while a question about it is open. */
+  /**
+   * Returns the text for a review without a required consistency level. It stays as the headline
+   * has it while a question about the level is open or the headline has a value, such as
+   * "contradiction".
+   */
   private static String withoutLevel(ReviewHeadline headline, Review review) {
     boolean isOpen = review.open().stream().anyMatch(it -> it.path().matches(CONSISTENCY_PATHS));
     return isOpen || hasValue(headline.consistency())
@@ -145,13 +154,13 @@ public final class SessionSummary {
    * What was written, and what to do now: the files one by one, the commit that is suggested and
    * never run, and the next command.
    *
-   * @param dry whether the files would be written, and are not
+   * @param isDryRun whether the files would be written, and are not
    */
-  public static String next(Review review, ReportRequest request, boolean dry) {
+  public static String next(Review review, ReportRequest request, boolean isDryRun) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
-    text.paragraph(0, dry ? "Files that would be written:" : "Files written:");
+    text.paragraph(0, isDryRun ? "Files that would be written:" : "Files written:");
     request.artifacts().forEach(path -> text.line("  " + UntrustedTextEscaper.line(path)));
-    if (!dry) {
+    if (!isDryRun) {
       List<String> folders =
           request.artifacts().stream()
               .map(path -> path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : path)
@@ -176,6 +185,10 @@ public final class SessionSummary {
     return "\"" + message.replaceAll("([\"\\\\$`])", "\\\\$1") + "\"";
   }
 
+  /**
+   * Returns a note on how many user functions have no known CAP choice; empty if there are none, or
+   * if no function has a choice that the note could qualify.
+   */
   private static String unknownFunctions(Review review) {
     return SystemTradeOff.of(review)
         .filter(it -> it.unknown() > 0 && it.cap().isPresent())
@@ -183,10 +196,13 @@ public final class SessionSummary {
         .orElse("");
   }
 
+  /** Returns the CAP choice, or the reason why there is none. */
   private static String choice(String cap, Review review) {
     if (!cap.equals(ReviewHeadline.NONE)) {
       return cap;
     }
+    // The trade-off is present if it was computed from the user functions; otherwise only the
+    // stores were considered.
     return SystemTradeOff.of(review).isPresent()
         ? "not applicable (nothing communicates over a network)"
         : "none for the stores (no replicas)";
@@ -206,6 +222,7 @@ public final class SessionSummary {
   /** The words of the verdict in its color. */
   static String painted(Review review, TextColors colors) {
     String words = UntrustedTextEscaper.line(review.verdictWords());
+    // A defect of this program withholds the verdict.
     if (review.isDefective()) {
       return colors.bad(words);
     }
@@ -232,7 +249,9 @@ public final class SessionSummary {
                     : ReviewHeadline.NONE,
                 headline.consensus(),
                 shards(headline.shards()),
-                review.verdict() == Verdict.SOUND ? headline.verdict() : ReviewHeadline.NONE)
+                /* Only SOUND is final. */ review.verdict() == Verdict.SOUND
+                    ? headline.verdict()
+                    : ReviewHeadline.NONE)
             .filter(SessionSummary::hasValue)
             .collect(Collectors.joining(", "));
     return UntrustedTextEscaper.line(

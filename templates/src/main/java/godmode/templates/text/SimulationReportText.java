@@ -29,6 +29,7 @@ public final class SimulationReportText {
     WrappingTextBuilder output = WrappingTextBuilder.of(request);
     SimulationReportText printer = new SimulationReportText(output);
     printer.heading(report);
+    // first() is the first run that violated a property.
     report.first().ifPresent(printer::failure);
     printer.distributions(report);
     return output.toString();
@@ -54,6 +55,7 @@ public final class SimulationReportText {
 
   private void heading(SimulationReport report) {
     output.heading(report.protocol() + ": " + report.about());
+    // given() holds the parameters, and a mutant is a safety mechanism that was removed on purpose.
     output.paragraph(output.ink()::faint, 2, String.join(", ", report.given()));
     report
         .mutant()
@@ -67,6 +69,7 @@ public final class SimulationReportText {
             report.runs() == 1 ? "run" : "runs",
             report.seed(),
             report.events());
+    // The simulation was stopped before all runs were done.
     if (report.runs() < report.requestedRuns()) {
       runs += String.format(Locale.ROOT, "; stopped, %,d were asked for", report.requestedRuns());
     }
@@ -107,6 +110,7 @@ public final class SimulationReportText {
               + " ms: "
               + violated.what());
     }
+    // needed() holds the faults that remain after removing those without which the run still fails.
     output.paragraph(
         2,
         failure.needed().isEmpty()
@@ -142,6 +146,7 @@ public final class SimulationReportText {
               + rightAligned(distribution.p90(), distribution)
               + " "
               + rightAligned(distribution.max(), distribution));
+      // A histogram of equal values would show nothing.
       if (distribution.max() > distribution.min()) {
         output.line(
             String.format(
@@ -172,6 +177,7 @@ public final class SimulationReportText {
   }
 
   private void lines(EventTimeline timeline) {
+    // A timeline that is not whole has dropped its oldest messages.
     if (!timeline.isWhole()) {
       output.paragraph(output.ink()::faint, 0, "Earlier messages are left out.");
     }
@@ -180,7 +186,7 @@ public final class SimulationReportText {
       output.item(
           WrappingTextBuilder.Paint.NONE,
           String.format(Locale.ROOT, "%12s", DurationFormat.moment(event.at())),
-          14,
+          /* column= */ 14,
           event.kind() == Kind.VIOLATION
               ? output.ink()::bad
               : event.kind() == Kind.FAULT ? output.ink()::warn : WrappingTextBuilder.Paint.NONE,

@@ -21,7 +21,10 @@ final class SourceExcerptText {
   /** The display text of each character of the line. */
   private final List<String> cells;
 
+  /** The index of the first cell of the span to highlight. */
   private final int highlightStart;
+
+  /** The index after the last cell of that span. */
   private final int highlightEnd;
 
   private SourceExcerptText(HighlightedSourceLine sourceLine) {
@@ -39,11 +42,12 @@ final class SourceExcerptText {
       SourceLocation at,
       SourceLines sources,
       int gutter,
-      WrappingTextBuilder.Paint mark,
+      WrappingTextBuilder.Paint highlightPaint,
       WrappingTextBuilder text) {
     HighlightedSourceLine.of(at, sources)
         .ifPresent(
-            sourceLine -> new SourceExcerptText(sourceLine).print(at.line(), gutter, mark, text));
+            sourceLine ->
+                new SourceExcerptText(sourceLine).print(at.line(), gutter, highlightPaint, text));
   }
 
   /**
@@ -56,21 +60,27 @@ final class SourceExcerptText {
       SourceLocation at,
       SourceLines sources,
       int indent,
-      WrappingTextBuilder.Paint mark,
+      WrappingTextBuilder.Paint highlightPaint,
       String note,
       WrappingTextBuilder text) {
     return HighlightedSourceLine.of(at, sources)
-        .map(sourceLine -> new SourceExcerptText(sourceLine).line(indent, mark, note, text))
+        .map(
+            sourceLine ->
+                new SourceExcerptText(sourceLine).line(indent, highlightPaint, note, text))
         .orElse(false);
   }
 
   private boolean line(
-      int indent, WrappingTextBuilder.Paint mark, String note, WrappingTextBuilder output) {
+      int indent,
+      WrappingTextBuilder.Paint highlightPaint,
+      String note,
+      WrappingTextBuilder output) {
     // The bar and the space after it take two columns.
     int room = output.columns() - indent - 2;
     boolean fitsWhole = width(0, cells.size()) <= room;
     int firstCell = fitsWhole ? 0 : windowStart(room);
     int endCell = fitsWhole ? cells.size() : windowEnd(firstCell, room);
+    // The highlight is cut off where the shown part of the line ends.
     int markedEnd = Math.max(highlightStart, Math.min(highlightEnd, endCell));
     String escapedNote = UntrustedTextEscaper.line(note);
     boolean noteFits =
@@ -79,9 +89,10 @@ final class SourceExcerptText {
     output.raw(
         " ".repeat(indent)
             + output.ink().faint("|")
+            // An ellipsis marks each side on which the line was cut.
             + (firstCell > 0 ? " …" : " ")
             + text(firstCell, highlightStart)
-            + (highlightStart < markedEnd ? mark.on(text(highlightStart, markedEnd)) : "")
+            + (highlightStart < markedEnd ? highlightPaint.on(text(highlightStart, markedEnd)) : "")
             + text(markedEnd, endCell)
             + (endCell < cells.size() ? "…" : "")
             + (noteFits ? GAP + escapedNote : ""));
@@ -93,7 +104,11 @@ final class SourceExcerptText {
   }
 
   private void print(
-      int lineNumber, int gutter, WrappingTextBuilder.Paint mark, WrappingTextBuilder text) {
+      int lineNumber,
+      int gutter,
+      WrappingTextBuilder.Paint highlightPaint,
+      WrappingTextBuilder text) {
+    // The bar and the space after it take two columns.
     int room = text.columns() - gutter - 2;
     int firstCell = 0;
     int endCell = cells.size();
@@ -107,6 +122,7 @@ final class SourceExcerptText {
     String margin = Integer.toString(lineNumber) + " ";
     String bar = faint.on(" ".repeat(Math.max(0, gutter - margin.length())) + margin + "|");
     text.raw(bar + " " + shownText + (endCell < cells.size() ? "…" : ""));
+    // An empty span still gets one caret.
     int markedEnd = Math.max(highlightStart + 1, Math.min(highlightEnd, endCell));
     int caretIndent = ellipsis.length() + width(firstCell, highlightStart);
     int carets = Math.max(1, Math.min(UNDERLINE_MAX, width(highlightStart, markedEnd)));
@@ -114,7 +130,7 @@ final class SourceExcerptText {
         faint.on(" ".repeat(Math.max(gutter, margin.length())) + "|")
             + " "
             + " ".repeat(caretIndent)
-            + mark.on("^".repeat(carets)));
+            + highlightPaint.on("^".repeat(carets)));
   }
 
   /** Where what is shown of a long line begins: as near the front as the place allows. */
@@ -125,6 +141,7 @@ final class SourceExcerptText {
       return 0;
     }
     int start = highlightStart;
+    // The span is centered in the room, and one column is kept for the ellipsis.
     int roomBefore = Math.max(0, (room - markedWidth) / 2);
     while (start > 0 && width(start - 1, highlightStart) + 1 <= roomBefore) {
       start--;
@@ -137,11 +154,13 @@ final class SourceExcerptText {
     int ellipsisWidth = firstCell > 0 ? 1 : 0;
     int end = firstCell;
     int usedWidth = ellipsisWidth;
+    // One column is kept for the closing ellipsis.
     while (end < cells.size()
         && usedWidth + WrappingTextBuilder.width(cells.get(end)) + 1 <= room) {
       usedWidth += WrappingTextBuilder.width(cells.get(end));
       end++;
     }
+    // At least the first highlighted character is shown.
     return Math.max(end, highlightStart + 1);
   }
 

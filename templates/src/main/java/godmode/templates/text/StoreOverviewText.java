@@ -52,6 +52,7 @@ public final class StoreOverviewText {
     printFunctions(UserFunctions.of(design), text);
     List<ReviewedStore> stores =
         ReviewedStore.all(List.of(design)).stream()
+            // A store without a role holds no application data, such as the ZooKeeper of a broker.
             .filter(it -> StoreRole.of(design, it.cluster()).isPresent())
             .toList();
     int nameWidth = columnWidth(stores, ReviewedStore::id, STORE_WIDTH_MAX);
@@ -97,6 +98,8 @@ public final class StoreOverviewText {
     Design design = review.shownDesign();
     printUnread(
         review.topology().unread().stream()
+            // Files that are certainly not deployed, or that only other deployments use, hide
+            // nothing here.
             .filter(
                 input ->
                     !input.isLeftOut()
@@ -126,11 +129,13 @@ public final class StoreOverviewText {
       String numberAndName =
           "  " + (i + 1) + " " + WrappingTextBuilder.cell(functions.get(i).name(), nameWidth);
       int coversColumn = WrappingTextBuilder.width(numberAndName) + 2;
+      // The entry points, such as routes, that belong to the function.
       List<String> covers = functions.get(i).covers();
       text.item(
           numberAndName,
           coversColumn,
-          fitting(covers, text.columns() - coversColumn).orElseGet(() -> firstNames(covers, 1)));
+          fitting(covers, text.columns() - coversColumn)
+              .orElseGet(() -> firstNames(covers, /* shown= */ 1)));
     }
     text.blank();
   }
@@ -202,6 +207,7 @@ public final class StoreOverviewText {
     }
     Collection<List<UnreadInput>> byReason =
         unread.stream()
+            // A detail, such as an unset value, cannot hide a component.
             .sorted(Comparator.comparing(UnreadInput::isDetail))
             .collect(
                 Collectors.groupingBy(UnreadInput::why, LinkedHashMap::new, Collectors.toList()))

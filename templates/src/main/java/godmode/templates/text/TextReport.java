@@ -35,6 +35,8 @@ public final class TextReport implements ReportWriter {
     Review review =
         fullReview.withOnlyFindings(
             ChangeRow.otherFindings(request.gate().newFindings(fullReview.findings())));
+    // shown() is the screen that an interview has printed already. Then only its result is left to
+    // print, unless --explain asks for everything.
     // If an interview has shown screens already, only its result is left to print.
     if (!request.shown().isEmpty() && !request.explained()) {
       printInterviewResult(fullReview, request, text);
@@ -51,6 +53,7 @@ public final class TextReport implements ReportWriter {
             ? ReportedRisks.of(
                 fullReview, request, () -> system.orElseGet(() -> ShownSystem.of(fullReview)))
             : ReportedRisks.NONE;
+    // A request is whole if it names no section, so the loop below then prints nothing.
     if (request.isWhole()) {
       printWholeReport(review, request, text);
     }
@@ -68,6 +71,8 @@ public final class TextReport implements ReportWriter {
       }
       separator = "\n";
     }
+    // Artifacts are the files that the session wrote. A session that wrote some ends with the
+    // summary, which the whole report already includes.
     if (!request.isWhole() && !request.artifacts().isEmpty()) {
       text.blank().append(SessionSummary.of(review, request)).blank();
     }
@@ -75,6 +80,7 @@ public final class TextReport implements ReportWriter {
       RemainingText.print(fullReview, request, text);
     }
     printHiddenCount(fullReview, request, text);
+    // Only these reports list findings, so only they mention the automatic fixes.
     if (asksForValidation || request.isWhole()) {
       FixText.count(review, request, text);
     }
@@ -85,7 +91,9 @@ public final class TextReport implements ReportWriter {
       VerdictLine.print(fullReview, risks, request, text);
     } else if (request.isFailuresOnly()) {
       VerdictLine.afterFailures(fullReview, request, text);
-    } else if (!request.isTopologyOnly()) {
+    } else if (!request
+        .isTopologyOnly()) { // A single section has no verdict line, so the exit code is explained.
+      // The topology alone judges nothing.
       request
           .exit()
           .ifPresent(
@@ -149,16 +157,17 @@ public final class TextReport implements ReportWriter {
       text.blank();
       printFindings(review, request, text);
       if (!risks.rows().isEmpty()) {
-        RisksText.print(risks, true, text.separated());
+        RisksText.print(risks, /* isComplete= */ true, text.separated());
       }
       text.separated().append(SessionSummary.of(review, request)).blank();
       return;
     }
     printFindings(review, request, text);
-    if (!risks.shown(false).isEmpty()) {
-      RisksText.print(risks, false, text.separated());
+    if (!risks.shown(/* complete= */ false).isEmpty()) {
+      RisksText.print(risks, /* isComplete= */ false, text.separated());
       text.blank();
     }
+    // The parts that could not be checked are the reason for this verdict.
     if (review.verdict() == Verdict.INCOMPLETE) {
       UncheckedText.brief(review.unchecked(), text);
     }
@@ -180,6 +189,7 @@ public final class TextReport implements ReportWriter {
         OpenDecisionsText.brief(review.open(), request.legalValues(), text);
       }
       UndecidedText.print(review.undecided(), text);
+      // The whole report has listed the unchecked parts below the topology.
       if (!request.isWhole() && !review.unchecked().isEmpty()) {
         text.blank();
         UncheckedText.print(review.unchecked(), text);

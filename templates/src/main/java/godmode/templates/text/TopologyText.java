@@ -14,7 +14,7 @@ final class TopologyText {
     text.heading(
         review.system() + ": " + ValueFormat.count(topology.components().size(), "component"));
     text.paragraph(
-        2,
+        /* indent= */ 2,
         "shape: " + topology.classification().kind() + "; " + topology.classification().because());
     ComponentsText.print(review.topology(), text);
     ConnectionsText.print(review.topology().connections(), text);

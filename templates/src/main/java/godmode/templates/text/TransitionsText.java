@@ -15,6 +15,7 @@ final class TransitionsText {
 
   static void print(List<TransitionRow> rows, ReportRequest request, WrappingTextBuilder text) {
     long findingCount = rows.stream().filter(row -> row.finding().isPresent()).count();
+    // The rows with findings come first, so the limit cuts only remarks.
     int shownCount =
         request.explained() ? rows.size() : (int) Math.min(rows.size(), findingCount + REMARKS_MAX);
     List<String> lastSteps = List.of();
@@ -33,6 +34,7 @@ final class TransitionsText {
     }
     if (findingCount > 0) {
       text.paragraph(text.ink()::faint, 0, "If this is intended, add this comment to the line:");
+      // ACCEPTANCE is the comment with which a user accepts such a finding in the changed file.
       text.painted(text.ink()::faint, " ".repeat(INDENT) + TransitionRow.ACCEPTANCE);
     }
     TransitionRow.whyNoneBlocks(rows, request).ifPresent(why -> text.paragraph(0, why));

@@ -48,6 +48,8 @@ final class UncheckedText {
   private static List<List<UncheckedPart>> groups(List<UncheckedPart> uncheckedParts) {
     Map<List<String>, List<UncheckedPart>> groups = new LinkedHashMap<>();
     for (UncheckedPart unchecked : uncheckedParts) {
+      // The subject is a component, and is empty for a file. what() names the unchecked aspect,
+      // such as "settings", or the file.
       List<String> groupKey =
           unchecked.subject().isEmpty()
               ? List.of(unchecked.reason())

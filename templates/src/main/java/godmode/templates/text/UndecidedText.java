@@ -26,6 +26,8 @@ final class UndecidedText {
     for (UndecidedRuleResult row : undecided) {
       String gapText =
           row.missing().stream()
+              // A decision can only come from a person, so it is an open question and not a missing
+              // fact.
               .filter(missing -> !missing.attribute().isDecision())
               .map(UndecidedText::gap)
               .collect(Collectors.joining("; "));
