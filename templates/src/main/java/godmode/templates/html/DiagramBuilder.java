@@ -29,8 +29,9 @@ import java.util.stream.Stream;
 
 /**
  * Builds the diagram of the HTML page. It starts from the boxes and arrows of the topology, and
- * adds the shared parts, entry points and dependencies of each deployment. Deployments are
- * identified by their index in the list.
+ * adds the shared parts (infrastructure that is no component, such as a NAT gateway), the functions
+ * (entry points such as {@code POST /orders}) and the dependencies of each deployment. Deployments
+ * are identified by their index in the list.
  */
 final class DiagramBuilder {
   /** With more functions than this, each is a line in the box of its handler. */
@@ -45,8 +46,14 @@ final class DiagramBuilder {
   private final List<SystemAnalysis> deployments;
   private final NodeKeys keys;
   private final Map<String, Box> boxesByKey = new LinkedHashMap<>();
+
+  /** The box that shows each component; a store with a single user maps to the box of that user. */
   private final Map<String, Box> boxByComponent = new HashMap<>();
+
+  /** The arrows, by the keys of their source and target boxes. */
   private final Map<List<String>, Draft> draftsByEnds = new LinkedHashMap<>();
+
+  /** The detail cards of the boxes that are no components of the topology. */
   private final List<ComponentCard> extraCards = new ArrayList<>();
 
   /** What is known of the arrow between two boxes. */
@@ -58,9 +65,19 @@ final class DiagramBuilder {
     /** The indexes of the deployments in which the two components are connected. */
     final Set<Integer> connected = new HashSet<>();
 
+    /** Why the source depends on the target, as clauses for the arrow's tooltip. */
     final Set<String> reasons = new LinkedHashSet<>();
+
+    /** The kinds and protocols of the merged connections, such as {@code call http}. */
     final Set<String> kinds = new LinkedHashSet<>();
+
+    /**
+     * Whether most components have such a connection, as to a registry, so that it is drawn in the
+     * background.
+     */
     boolean background;
+
+    /** Whether data is replicated along the arrow. */
     boolean replicating;
   }
 
@@ -104,7 +121,8 @@ final class DiagramBuilder {
     Box box = add(keys.component(graphBox.id()), detail(graphBox.component()));
     boxByComponent.put(graphBox.id(), box);
     for (Component store : graphBox.owned()) {
-      box.owned().add(new Box(keys.component(store.id()).key(), store.id(), "", List.of()));
+      box.owned()
+          .add(new Box(keys.component(store.id()).key(), store.id(), /* detail= */ "", List.of()));
       boxByComponent.put(store.id(), box);
     }
   }
@@ -133,7 +151,7 @@ final class DiagramBuilder {
       return;
     }
     Draft draft = draftsByEnds.computeIfAbsent(ends, unused -> new Draft());
-    // A merged arrow is in the background only if all its parts are; the first part has no kinds
+    // A merged arrow is in the background only if all merged arrows are. A new draft has no kinds
     // yet.
     draft.background = arrow.background() && (draft.background || draft.kinds.isEmpty());
     draft.replicating |= arrow.isReplicating();
@@ -145,7 +163,9 @@ final class DiagramBuilder {
   /** Shared parts, and components that only one deployment shows. */
   private void addParts(SystemAnalysis analysis) {
     for (RuleSubject node : analysis.graph().nodes()) {
+      // Only a node that has no key yet needs a box.
       if (keys.addComponent(node.id())) {
+        // The result is empty if the node is a component and not a shared part.
         Optional<Wiring.Part> part = analysis.graph().part(node.id());
         String noun =
             part.map(Wiring.Part::noun).orElseGet(() -> DependencyGraph.typeOf(node).word());
@@ -153,7 +173,7 @@ final class DiagramBuilder {
             part.stream().flatMap(it -> it.facts().stream()).map(it -> it.at()).toList();
         Named boxName = keys.component(node.id());
         boxByComponent.put(node.id(), add(boxName, noun));
-        extraCards.add(ComponentCard.plain(boxName, noun, "parts", evidence));
+        extraCards.add(ComponentCard.plain(boxName, noun, /* role= */ "parts", evidence));
       }
     }
   }
@@ -164,21 +184,25 @@ final class DiagramBuilder {
     if (isNew) {
       List<SourceLocation> evidence =
           function.starts().stream().flatMap(it -> it.evidence().stream()).toList();
-      extraCards.add(ComponentCard.plain(named, "entry point", "entries", evidence));
+      extraCards.add(ComponentCard.plain(named, "entry point", /* role= */ "entries", evidence));
       String handler = function.starts().get(0).handler();
       Box handlerBox = boxByComponent.get(handler);
       // A function that is named after its handler would only duplicate that box.
       if (hasRoomForBox && !function.name().equals(handler)) {
         add(named, "entry point");
       } else if (handlerBox != null && handlerBox.owned().size() < LINES_MAX) {
-        handlerBox.owned().add(new Box(named.key(), "▸ " + named.name(), "", List.of()));
+        handlerBox
+            .owned()
+            .add(new Box(named.key(), "▸ " + named.name(), /* detail= */ "", List.of()));
       }
     }
     for (SystemFunction.Start start : function.starts()) {
       List<String> route =
           Stream.concat(start.through().stream(), Stream.of(start.handler())).toList();
+      // A message waits in its queue while the handler is down, but any other work fails.
       EdgeType type = start.isQueued() ? EdgeType.QUEUED : EdgeType.WAITS;
       Box entryBox = boxByComponent.get(route.get(0));
+      // A function that is only a line in its handler's box has no arrow of its own.
       if (entryBox != null && boxesByKey.containsKey(named.key())) {
         addEdge(
             List.of(named.key(), entryBox.key()), deploymentIndex, type, "the work enters here");
@@ -218,6 +242,8 @@ final class DiagramBuilder {
     for (int i = 0; i < Math.max(1, deployments.size()); i++) {
       EdgeType type = draft.types.get(i);
       boolean exists = draft.connected.contains(i) || deployments.isEmpty();
+      // "other" marks a connection that is no dependency, and "absent" one that this deployment
+      // lacks.
       types.add(type != null ? type.toString() : exists ? "other" : "absent");
     }
     return new Arrow(

@@ -28,8 +28,13 @@ import java.util.Set;
  * "mood" is the style of a card, such as {@code good} or {@code bad}.
  *
  * @param deployments the names of those that can be explored, the main one first
+ * @param risks one list for each deployment that has risks
+ * @param deliveries the delivery guarantees of the main deployment's messages
+ * @param faults the faults that a reader can select
  * @param scenarios by the key of a box, one for each deployment that has it
- * @param presence by the key of a box, the indexes of the deployments that have it
+ * @param presence by the key of a box, the indexes of the deployments that have it, separated by
+ *     spaces
+ * @param notes sentences about the limits of the analysis
  * @param sources the source lines that the cards link to
  */
 public record Exploration(
@@ -53,7 +58,14 @@ public record Exploration(
   /** The risks of one deployment; {@code summary} names the folded ones. */
   public record RiskList(List<RiskCard> greatest, String summary, List<RiskCard> folded) {}
 
-  /** One risk; {@code node} has no key if it cannot be explored. */
+  /**
+   * One risk.
+   *
+   * @param kind the category of the risk, in words
+   * @param node the affected component; it has no key if it cannot be explored
+   * @param deployment the index of the risk's deployment
+   * @param sources the source lines that show the risk
+   */
   public record RiskCard(
       String kind,
       String mood,
@@ -83,6 +95,7 @@ public record Exploration(
     int boxCount = 0;
     for (SystemAnalysis analysis : allDeployments) {
       boxCount += Diagram.components(analysis).size() + analysis.functions().size();
+      // The first deployment is always included, however large it is.
       if (!explored.isEmpty() && boxCount > BOXES_MAX) {
         break;
       }
@@ -99,11 +112,12 @@ public record Exploration(
     for (int i = 0; i < allDeployments.size(); i++) {
       List<RiskCard> cards = new ArrayList<>();
       for (Risk risk : shownRisks(allDeployments.get(i), request)) {
+        // Only an explorable deployment has boxes to which its risks can link.
         Named node = i < explored.size() ? keys.component(risk.component()) : Named.text("");
         cards.add(card(risk, node, i, citedLines));
       }
       if (!cards.isEmpty()) {
-        risks.add(riskList(cards, i == 0, allDeployments.get(i).environment()));
+        risks.add(riskList(cards, /* isFirst= */ i == 0, allDeployments.get(i).environment()));
       }
     }
     Map<String, List<Scenario>> scenarios = new HashMap<>();
@@ -123,6 +137,7 @@ public record Exploration(
       scenariosByKey.forEach(
           (key, scenario) ->
               scenarios.computeIfAbsent(key, unused -> new ArrayList<>()).add(scenario));
+      // A deployment without components has nothing that a fault could hit.
       for (Fault fault : components.isEmpty() ? List.<Fault>of() : analysis.faults()) {
         faults
             .computeIfAbsent(fault, unused -> new ArrayList<>())
@@ -155,6 +170,7 @@ public record Exploration(
         explored.stream().map(it -> it.environment().name()).toList(),
         title(review, allDeployments, request),
         risks,
+        // The deployment is named only if there are several.
         allDeployments.size() < 2
             ? "Messages"
             : "Messages in " + allDeployments.get(0).environment().name(),
@@ -215,6 +231,7 @@ public record Exploration(
   private static RiskCard card(Risk risk, Named node, int deployment, CitedLines lines) {
     return new RiskCard(
         risk.kind().replace('-', ' '),
+        // A risk is uncertain if it rests on something that the files do not show.
         risk.certain() ? "bad" : "warning",
         risk.message(),
         risk.fix(),
@@ -227,6 +244,7 @@ public record Exploration(
     String mood =
         switch (row.guarantee()) {
           case EFFECTIVELY_ONCE, AT_LEAST_ONCE -> "good";
+          // NEITHER means that a message can be both lost and repeated.
           case AT_MOST_ONCE, NEITHER -> "bad";
           case UNKNOWN -> "open";
         };

@@ -22,7 +22,11 @@ import java.util.stream.Stream;
  * @param established the one-line summary, such as "3 stores checked: 2 survive the loss of a
  *     member"
  * @param since the heading of the changes; empty without {@code --since}
+ * @param changes the consequences of the changes since that revision
  * @param columns the titles of the faults
+ * @param sections the table of stores and faults, split by environment
+ * @param notes the remarks below the table
+ * @param reasons the explanations of harmful or unknown outcomes
  */
 public record HtmlFailureModel(
     String established,
@@ -33,7 +37,13 @@ public record HtmlFailureModel(
     List<String> notes,
     List<Reason> reasons) {
 
-  /** One consequence of a change. */
+  /**
+   * One consequence of a change.
+   *
+   * @param label a word that rates it, such as {@code worse}
+   * @param at the changed file and line; may be empty
+   * @param steps the safe way to apply the change; may be empty
+   */
   public record Change(String label, String mood, String text, String at, List<String> steps) {}
 
   /**
@@ -43,17 +53,27 @@ public record HtmlFailureModel(
    */
   public record Section(String title, List<Row> rows, int repeated) {}
 
-  /** Stores with the same outcomes. */
+  /**
+   * Stores with the same outcomes.
+   *
+   * @param members the number of members of each store; empty if it is unknown
+   * @param cells one for each fault
+   */
   public record Row(String names, String members, List<Cell> cells) {}
 
-  /** One outcome. */
+  /** The outcome of one fault: a short label, its style, and what the label means. */
   public record Cell(String text, String mood, String meaning) {}
 
-  /** Why an outcome is harmful or unknown. */
+  /**
+   * Why an outcome is harmful or unknown.
+   *
+   * @param faults the faults that have this reason, separated by commas
+   * @param at the file and line of the evidence; may be empty
+   */
   public record Reason(String store, String faults, String because, String at) {}
 
   static HtmlFailureModel of(Review review, ReportRequest request) {
-    FailureTable table = FailureTable.of(review.failures(), true);
+    FailureTable table = FailureTable.of(review.failures(), /* complete= */ true);
     List<ChangeRow> changes = ChangeRow.of(review, request);
     return new HtmlFailureModel(
         SummaryLines.established(review),
@@ -61,6 +81,8 @@ public record HtmlFailureModel(
         Stream.of(
                 TransitionRow.of(review, request).stream().map(HtmlFailureModel::change),
                 changes.stream().map(HtmlFailureModel::change),
+                // losses() describes what users lose in a failure after the change, and did not
+                // lose before.
                 SystemChangeRows.of(review, request).losses().stream()
                     .map(it -> new Change("worse", "warning", it, "", List.of())))
             .flatMap(it -> it)
@@ -70,12 +92,13 @@ public record HtmlFailureModel(
             .map(
                 section ->
                     new Section(
+                        // A section needs no title if no file names an environment.
                         table.namesEnvironments() ? section.title() : "",
                         section.rows().stream().map(HtmlFailureModel::row).toList(),
                         section.repeated()))
             .toList(),
         table.notes(),
-        OutcomeReasons.of(table, true).stream()
+        OutcomeReasons.of(table, /* complete= */ true).stream()
             .flatMap(store -> store.reasons().stream().map(it -> reason(store, it)))
             .toList());
   }
@@ -97,6 +120,7 @@ public record HtmlFailureModel(
   }
 
   private static Change change(TransitionRow row) {
+    // A row without a finding is accepted, only a remark, or could not be judged.
     String mood = row.finding().isPresent() ? "bad" : "none";
     return new Change(row.label(), mood, row.text(), row.at().toString(), row.steps());
   }

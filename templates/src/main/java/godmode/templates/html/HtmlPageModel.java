@@ -33,19 +33,27 @@ import java.util.stream.Stream;
  * The model of the HTML page. Text is raw and is escaped by the template. A "mood" is the style of
  * an element, such as "good" or "bad".
  *
+ * @param system the name of the reviewed system
  * @param kind the classification of the system
  * @param because the reason for that classification
  * @param verdict empty if it adds no information
+ * @param mood the style of the verdict
  * @param passed how many items of the checklist pass
  * @param applicable how many items of the checklist apply
+ * @param headline the summary of the design decisions; empty without a design record
  * @param drawing the topology; empty if no component was found
- * @param background whether the drawing has background arrows
- * @param cards by key
+ * @param background whether the drawing has background arrows, which stand for connections that
+ *     most components have
+ * @param exploration the risks and the failure scenarios that a reader can select
+ * @param cards the details of each box, by its element id
  * @param findings worst first, as in the review
+ * @param severities the severities that occur among the findings
  * @param rules names of the rules among the findings, sorted
+ * @param accepted the findings that the user has accepted
  * @param open the decisions that are still open
  * @param tried the model checks that found no violation
  * @param unread the parts of the repository that were not checked
+ * @param failures the table of what faults do to the stores
  * @param hidden a sentence about findings that are not shown; empty if there are none
  */
 public record HtmlPageModel(
@@ -78,19 +86,35 @@ public record HtmlPageModel(
   /** A label and what belongs to it. */
   public record Row(String label, String text) {}
 
-  /** One item of the checklist. */
+  /**
+   * One item of the checklist.
+   *
+   * @param word its status, such as "n/a"
+   * @param because the reason for that status
+   * @param rules the names of the rules behind that status
+   */
   public record Check(
       String id, String title, String word, String mood, String because, List<String> rules) {}
 
-  /** An accepted finding. */
+  /**
+   * An accepted finding, with the reason, who accepted it, and the expiry date, which may be empty.
+   */
   public record Accepted(String rule, String subject, String because, String owner, String until) {}
 
-  /** A rule that held in every checked execution. */
+  /**
+   * A rule that held in every checked execution.
+   *
+   * @param claim the guarantee that held
+   * @param bounds the limits of the search
+   */
   public record PassedCheck(String rule, String subject, String claim, String bounds) {}
 
   /**
    * A finding with all that is known of it.
    *
+   * @param key the element id of the card
+   * @param subject the store, lock or other thing that the rule judged
+   * @param what the message
    * @param fresh whether it is new
    * @param where each place once
    * @param story the counterexample, if there is one
@@ -114,11 +138,25 @@ public record HtmlPageModel(
       List<Row> repeats,
       String text) {}
 
-  /** A location with its description and, if available, its source line. */
+  /**
+   * A place in a file.
+   *
+   * @param label the file and line
+   * @param text the fact that was found there
+   * @param frame the source line, if it can be shown
+   */
   public record Location(
       String label, String text, int line, Optional<HighlightedSourceLine> frame) {}
 
-  /** The counterexample of a finding. */
+  /**
+   * The counterexample of a finding.
+   *
+   * @param claim the guarantee that is violated
+   * @param ending what is wrong after the last step
+   * @param bounds the limits of the search
+   * @param states how many states were explored
+   * @param replay the command that reproduces it
+   */
   public record CounterexampleView(
       String claim,
       SpaceTimeDiagram timeline,
@@ -128,6 +166,8 @@ public record HtmlPageModel(
       String replay) {}
 
   static HtmlPageModel of(Review review, ReportRequest request) {
+    // The section about failures has no checklist items of its own, so the page then uses those of
+    // --validate, which are all of them.
     List<ChecklistItem> items =
         request.isFailuresOnly() ? ReviewSection.VALIDATE.items() : request.items();
     Topology topology = review.topology();
@@ -153,6 +193,7 @@ public record HtmlPageModel(
         mood(review.verdict()),
         review.passed(),
         review.applicable(),
+        // The headline summarizes the design record, so it is left out if nothing is declared.
         review.declared().isEmpty() ? List.of() : headline(review),
         checklist(review, items),
         topology.isEmpty() ? Optional.empty() : Optional.of(TopologyLayout.of(diagram)),
@@ -365,6 +406,7 @@ public record HtmlPageModel(
     return String.join(", ", check.bounds())
         + ": "
         + ValueFormat.count(check.states(), "state")
+        // The search is incomplete if it reached its limit before all states were explored.
         + (check.complete() ? "" : ", and then the budget ended");
   }
 

@@ -42,7 +42,14 @@ public final class HtmlReport implements ReportWriter {
             "page.ftl", new Page(HtmlPageModel.of(review, request), style, script, policy)));
   }
 
-  /** What the outermost template reads. */
+  /**
+   * What the outermost template reads.
+   *
+   * @param facts the {@link HtmlPageModel}
+   * @param style the CSS to embed
+   * @param script the JavaScript to embed
+   * @param policy the content security policy
+   */
   public record Page(Object facts, String style, String script, String policy) {}
 
   private static String resource(String name) {

@@ -19,12 +19,18 @@ public final class NodeKeys {
     }
   }
 
-  /** Gives a component or a shared part a key; false if it has one. */
+  /**
+   * Gives a key to a component or to shared infrastructure, such as a NAT gateway; returns false if
+   * it has one already.
+   */
   boolean addComponent(String id) {
     return keysByComponent.putIfAbsent(id, nextKey()) == null;
   }
 
-  /** Gives a function a key; false if it has one. */
+  /**
+   * Gives a key to a function, which is an entry point such as {@code POST /orders}; returns false
+   * if it has one already.
+   */
   boolean addFunction(String name) {
     return keysByFunction.putIfAbsent(name, nextKey()) == null;
   }

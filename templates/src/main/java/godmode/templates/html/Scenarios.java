@@ -39,6 +39,7 @@ final class Scenarios {
   private static final int NAMES_MAX = 12;
   private static final int PATH_MAX = 8;
 
+  /** Sorts by harm, certain effects before uncertain ones, and unknown effects last. */
   private static final Comparator<Impact> WORST_FIRST =
       Comparator.comparing((Impact it) -> it.effect() == Effect.UNKNOWN)
           .thenComparing(
@@ -51,7 +52,10 @@ final class Scenarios {
   private final NodeKeys keys;
   private final CitedLines citedLines;
   private final List<Impact> harmfulImpacts;
+
+  /** What the complete outage of each component does to the functions. */
   private final Map<String, List<Impact>> impactsByComponent;
+
   private final Map<String, List<Impact>> impactsByFunction;
 
   private final Map<String, List<Edge>> edgesByTarget;
@@ -92,7 +96,7 @@ final class Scenarios {
         "If it is down",
         summary(impacts),
         withImpactsMarked(marks, impacts),
-        new Group("", statements(impacts, this::function, EXPLAINED_MAX)),
+        new Group(/* title= */ "", statements(impacts, this::function, EXPLAINED_MAX)),
         new Group(
             "Who needs it",
             merged(
@@ -111,6 +115,7 @@ final class Scenarios {
       Optional<Outage> outage = analysis.outage(id, fault);
       outage.map(it -> outage(keys.component(id), it)).ifPresent(outages::add);
       outage
+          // A component whose outage cannot be judged is listed, but not highlighted.
           .filter(it -> it.likelihood() != Outage.Likelihood.UNKNOWN)
           .ifPresent(it -> marks.put(keys.component(id).key(), word(it)));
     }
@@ -118,12 +123,14 @@ final class Scenarios {
         "The worst case for each function",
         summary(impacts),
         withImpactsMarked(marks, impacts),
-        new Group("", statements(impacts, this::function, EXPLAINED_FOR_FAULT_MAX)),
+        new Group(/* title= */ "", statements(impacts, this::function, EXPLAINED_FOR_FAULT_MAX)),
         new Group("Components that it can bring down", merged(outages, EXPLAINED_FOR_FAULT_MAX)));
   }
 
   /** Everything that harms one function. */
   Scenario ofFunction(String name) {
+    // An impact comes either from a fault, such as the loss of a zone, or from the complete outage
+    // of one component.
     Map<Boolean, List<Impact>> impactsByHasFault =
         impactsByFunction.getOrDefault(name, List.of()).stream()
             .collect(Collectors.partitioningBy(it -> it.fault().isPresent()));
@@ -135,7 +142,7 @@ final class Scenarios {
         "It depends on " + ValueFormat.count(outageImpacts.size(), "component") + ".",
         marks,
         new Group(
-            "",
+            /* title= */ "",
             statements(
                 impactsByHasFault.getOrDefault(true, List.of()),
                 it -> Named.text("when " + FaultWords.of(it.fault().orElseThrow()).title()),
@@ -191,6 +198,7 @@ final class Scenarios {
       long affectedCount = sameEffect.stream().map(Impact::function).distinct().count();
       parts.add(
           affectedCount
+              // Only the first count says out of how many functions.
               + (parts.isEmpty()
                   ? " of " + ValueFormat.count(functionCount, "function") + " "
                   : " ")
@@ -214,6 +222,8 @@ final class Scenarios {
               mood(first),
               names(group.stream().map(subject).toList()),
               path(first.path()),
+              // An impact without a fault only assumes that the component is down, so it has no
+              // recovery to describe.
               why(because(first), first.fault().isPresent() ? first.recovery() : Recovery.UNKNOWN),
               citedLines.cite(first.evidence())));
     }
@@ -237,7 +247,7 @@ final class Scenarios {
         };
     return new Statement(
         need,
-        "none",
+        /* mood= */ "none",
         List.of(keys.component(edge.source())),
         List.of(),
         why(edge.because(), Recovery.UNKNOWN),
@@ -354,6 +364,8 @@ final class Scenarios {
 
   private static String mood(Impact impact) {
     return switch (impact.effect()) {
+      // An impact is uncertain if it rests on a dependency of unknown kind, or on where pods are
+      // placed.
       case STOPS -> impact.certain() ? "bad" : "warning";
       case LATE, DEGRADED -> "warning";
       case WORKS, UNKNOWN -> "none";

@@ -30,14 +30,20 @@ public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mar
     marks = List.copyOf(marks);
   }
 
-  /** A node, and where its line goes down. */
+  /**
+   * The vertical line of a node.
+   *
+   * @param title the name, cut to the width of the lane
+   */
   public record Lane(String name, String title, int x) {}
 
   /**
    * One step.
    *
+   * @param number the position of the step in the execution, from 1
    * @param change the whole change of state
    * @param state the change of its first step, cut to the room between two lanes
+   * @param fault whether the step is an injected fault
    * @param from the x coordinate of the acting node's lane
    * @param to where its arrow ends; equal to {@code from} if it stays with one node
    */
@@ -61,6 +67,7 @@ public record SpaceTimeDiagram(int width, int height, List<Lane> lanes, List<Mar
     Map<String, Lane> lanes = new LinkedHashMap<>();
     for (CounterexampleLine line : lines) {
       addLane(line.first().actor(), lanes);
+      // A step without a target, such as a timeout, involves only its actor.
       if (!line.first().target().isEmpty()) {
         addLane(line.first().target(), lanes);
       }

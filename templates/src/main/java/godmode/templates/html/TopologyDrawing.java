@@ -19,6 +19,7 @@ public record TopologyDrawing(int width, int height, List<Shape> shapes, List<Li
    * A box with its upper left corner.
    *
    * @param title the name, cut to the width of the box
+   * @param detail the subtitle, such as the technology and the number of replicas
    * @param owned one line for each store inside it
    */
   public record Shape(
@@ -45,7 +46,12 @@ public record TopologyDrawing(int width, int height, List<Shape> shapes, List<Li
     }
   }
 
-  /** A store inside a box: where its line begins, and what it says. */
+  /**
+   * A line inside a box, for a store that only the box's component uses.
+   *
+   * @param key the element id of the store
+   * @param y the vertical position of the line
+   */
   public record Owned(String key, String title, int y) {}
 
   /** An arrow as a path of SVG. */

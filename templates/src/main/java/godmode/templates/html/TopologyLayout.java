@@ -66,6 +66,7 @@ final class TopologyLayout {
     root.setProperty(LayeredOptions.SPACING_NODE_NODE_BETWEEN_LAYERS, 44.0);
     root.setProperty(LayeredOptions.SPACING_EDGE_EDGE_BETWEEN_LAYERS, 7.0);
     root.setProperty(LayeredOptions.ASPECT_RATIO, 1.7);
+    // Arrows that share an end are bundled in a large diagram.
     root.setProperty(LayeredOptions.MERGE_EDGES, graph.isLarge());
     root.setProperty(LayeredOptions.RANDOM_SEED, 1);
     Set<String> connectedKeys = connected();
@@ -78,6 +79,8 @@ final class TopologyLayout {
     for (Arrow arrow : graph.arrows()) {
       ElkNode source = nodes.get(arrow.source());
       ElkNode target = nodes.get(arrow.target());
+      // Background arrows, such as those of every service to a registry, must not influence the
+      // layout. They are added as curves afterwards.
       if (!arrow.background() && source != null && target != null) {
         edges.put(arrow, ElkGraphUtil.createSimpleEdge(source, target));
       }
@@ -87,7 +90,7 @@ final class TopologyLayout {
     return toDrawing(root);
   }
 
-  /** The ends of the arrows that the picture is about. */
+  /** Returns the keys of the boxes that have an arrow other than a background arrow. */
   private Set<String> connected() {
     Set<String> ends = new HashSet<>();
     for (Arrow arrow : graph.arrows()) {
@@ -107,6 +110,7 @@ final class TopologyLayout {
     double right = 0;
     double bottom = y;
     for (ElkNode node : unconnected) {
+      // A box that does not fit starts a new row, unless it is the first of its row.
       if (x > MARGIN && x + node.getWidth() > width) {
         x = MARGIN;
         y = bottom + MARGIN;

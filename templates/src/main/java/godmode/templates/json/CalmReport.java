@@ -49,12 +49,15 @@ public final class CalmReport implements ReportWriter {
       this.json = json;
       this.system = review.system();
       this.topology = review.topology();
+      // One environment of the files may be split into several deployments; base() is the one that
+      // the files name.
       List<Environment> reviewedEnvironments =
           review.designs().stream().map(design -> design.environment().base()).toList();
       this.components =
           topology.components().stream()
               .filter(
                   component ->
+                      // A component that is tied to no environment is always included.
                       component.environments().isEmpty()
                           || component.environments().stream()
                               .anyMatch(reviewedEnvironments::contains))
@@ -166,6 +169,8 @@ public final class CalmReport implements ReportWriter {
       json.object(
           "relationship-type",
           () -> {
+            // CALM models a person's use of a node as "interacts", and everything else as
+            // "connects".
             if (connection.kind() == ConnectionKind.USER) {
               json.object(
                   "interacts",

@@ -26,7 +26,7 @@ final class CounterexampleJson {
         });
   }
 
-  /** The fields of a schedule. */
+  /** Writes the fields of a counterexample, which is an execution that violates a guarantee. */
   static void fields(JsonWriter json, Counterexample counterexample) throws IOException {
     json.text("claim", counterexample.claim());
     json.list(

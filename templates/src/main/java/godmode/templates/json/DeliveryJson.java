@@ -15,6 +15,7 @@ final class DeliveryJson {
   private DeliveryJson() {}
 
   static void fields(JsonWriter json, Delivery delivery) throws IOException {
+    // The judgment of all three stages together: sending, the channel, and receiving.
     Judgment whole = delivery.whole();
     json.text("producer", delivery.path().producer());
     json.text("channel", delivery.path().channel());
@@ -47,6 +48,9 @@ final class DeliveryJson {
     FailuresJson.evidence(json, cause.evidence());
   }
 
+  /**
+   * Returns the guarantee of one stage; the stage is empty if it was not found in the repository.
+   */
   private static String guarantee(Optional<Judgment> stage) {
     return stage.map(Judgment::guarantee).orElse(Guarantee.UNKNOWN).word();
   }

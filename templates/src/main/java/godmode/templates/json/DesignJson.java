@@ -67,6 +67,8 @@ final class DesignJson {
     }
     json.texts("members", cluster.members());
     json.text("data", cluster.dataClass());
+    // A data class is a group of stores with the same guarantees. Its PACELC class may be
+    // undecided.
     Optional<Pacelc> pacelc =
         consistency.data(cluster.dataClass()).flatMap(DataClassGuarantee::pacelc);
     if (pacelc.isPresent()) {
@@ -104,6 +106,8 @@ final class DesignJson {
   }
 
   private static void fact(JsonWriter json, Fact<?> fact) throws IOException {
+    // releasedName() is the name that reports have always used, even if the attribute was renamed
+    // since.
     json.text("attribute", fact.attribute().releasedName());
     Optional<?> value = fact.value();
     if (value.isPresent()) {

@@ -45,6 +45,7 @@ final class FailuresJson {
     json.text("reads", outcome.reads().toString());
     json.text("loss", outcome.loss().toString());
     json.flag("certain", outcome.certain());
+    // The pause is written only if its length is known, and is capped to fit an int.
     if (outcome.pauseSeconds().isPresent()) {
       json.number("pauseSeconds", Math.min(outcome.pauseSeconds().getAsLong(), Integer.MAX_VALUE));
     }

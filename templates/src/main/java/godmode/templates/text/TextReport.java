@@ -91,9 +91,9 @@ public final class TextReport implements ReportWriter {
       VerdictLine.print(fullReview, risks, request, text);
     } else if (request.isFailuresOnly()) {
       VerdictLine.afterFailures(fullReview, request, text);
-    } else if (!request
-        .isTopologyOnly()) { // A single section has no verdict line, so the exit code is explained.
-      // The topology alone judges nothing.
+    } else if (!request.isTopologyOnly()) {
+      // A single section has no verdict line, so the exit code is explained. The topology alone
+      // judges nothing.
       request
           .exit()
           .ifPresent(
