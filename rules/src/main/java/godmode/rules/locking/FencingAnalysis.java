@@ -23,7 +23,8 @@ final class FencingAnalysis {
   private FencingAnalysis() {}
 
   /**
-   * Judges a guard that protects correctness.
+   * Judges a guard (a lock or a leader election) whose purpose is correctness, so that two holders
+   * at once would corrupt data.
    *
    * @param role {@code lock} or {@code leader election}
    */
@@ -51,6 +52,10 @@ final class FencingAnalysis {
         facts.require(checkedBy), facts.require(token), guard.id());
   }
 
+  /**
+   * Whether the catalog says that a lock mechanism has no token, or none that a database could
+   * compare.
+   */
   private static boolean hasNoTokens(Technology mechanism) {
     return mechanism
         .fencing()

@@ -29,6 +29,7 @@ import java.util.Optional;
     title = "client does not wait for replication",
     item = ChecklistItem.OPERATION_CONSISTENCY,
     since = "0.1",
+    // The rule needs no answers from the user.
     answers = false,
     checked = "https://kafka.apache.org/documentation/#producerconfigs_acks",
     sources = {
@@ -58,9 +59,12 @@ public final class UnacknowledgedWritesRule implements Rule.OfLink {
                   + " them.")
           .fix(fix);
     }
+    // Several instances that form no cluster hold no replicas for which a client could wait.
     if (ConsultedCounts.isUnjoined(analysis)) {
       return ConsultedCounts.unjoined(analysis);
     }
+    // Only a client that waits for the leader alone is at risk, and only if a replica exists that
+    // it could wait for.
     if (acknowledgment != WriteAcknowledgment.LEADER || members < 2 || hasOneCopy(store, facts)) {
       return holds("%s waits for replication", link.source());
     }

@@ -29,6 +29,7 @@ final class VolatileCacheAnalysis {
     Fact<String> eviction = cache.fact(Attributes.EVICTION);
     // A store that evicts keys cannot be meant to keep them.
     boolean evicts = !eviction.isAbsent() && !facts.consult(eviction).equals("noeviction");
+    // Users accept stale reads only of data that can be fetched again, so that also marks a cache.
     if (store.isCache() || evicts || DeclaredGuarantees.staleReads(cache, facts).isPresent()) {
       return holds("%s is a cache and can be refilled", cache.id());
     }
@@ -50,7 +51,11 @@ final class VolatileCacheAnalysis {
                 .or("Or, if it is a pure cache, set maxmemory and an evicting maxmemory-policy."));
   }
 
-  /** Replicas show that the data matters, and they copy a primary that comes back empty. */
+  /**
+   * Returns the evidence, as a clause, that a store is more than a cache: it has replicas, which
+   * show that the data matters and which copy a primary that comes back empty, or a client uses it
+   * as a queue.
+   */
   private static Optional<String> otherUse(
       StoreAnalysis store, Design design, ConsultedFacts facts) {
     Replication replication = store.replication();

@@ -56,6 +56,7 @@ public final class VolatileStoreRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
     RuleSubject subject = store.subject();
+    // A product that is not stateful keeps no data of its own.
     if (ProductLookup.of(subject).filter(product -> !product.stateful()).isPresent()) {
       return notApplicable("%s stores nothing itself", ProductLookup.name(subject));
     }
@@ -63,6 +64,7 @@ public final class VolatileStoreRule implements FailureModelRule {
       return notApplicable("the provider keeps the data of %s", subject.id());
     }
     Severity severity = Severity.forLowRedundancy(design.environment(), subject);
+    // The severity is INFO only in development and test setups.
     if (severity == Severity.INFO) {
       return notApplicable("%s serves development, where it may start empty", subject.id());
     }
@@ -71,10 +73,13 @@ public final class VolatileStoreRule implements FailureModelRule {
         subject instanceof Cluster cluster
             ? STORE_OF_RECORD_TYPES.contains(cluster.type())
             : Quorum.isNeededBy(store);
+    // A cache product such as Redis may hold more than a cache, so it is judged further if its
+    // storage is known.
     if (!isStoreOfRecord
         && !(CacheClassifier.isCacheProduct(subject) && store.storage().isKnown())) {
       return notApplicable("%s stores only data that can be recomputed", subject.id());
     }
+    // This is the storage of the members, or that of the voters if only they lack a volume.
     DerivedValue<Storage> weakestStorage = IntentionallyEphemeralCheck.weakest(store, facts);
     Storage storage = facts.require(weakestStorage);
     if (storage.survivesRestart()) {
@@ -86,15 +91,22 @@ public final class VolatileStoreRule implements FailureModelRule {
     if (!isStoreOfRecord) {
       return VolatileCacheAnalysis.judge(store, design, facts);
     }
+    // A volume counts as forgotten if something shows that the data matters: production, a
+    // StatefulSet, several members, or a comparable store that has one.
     if (!IntentionallyEphemeralCheck.isForgotten(store, design, facts)) {
       return notApplicable("no store has a volume, so the setup is meant to start empty");
     }
+    // Losing logs, metrics or traces does not harm the application's data.
     if (subject instanceof Cluster cluster && design.isObservabilityStore(cluster)) {
       severity = Severity.INFO;
     } else if (weakestStorage.facts().stream().noneMatch(FactOriginChecks::isStated)) {
       severity = Severity.WARNING; // Only a file that asks for volatile storage supports an error.
     }
+    // Some storage is volatile at this point. If that of the members is not, it is that of the
+    // voters.
     boolean onlyVotersLackVolume = store.storage().matches(Storage::survivesRestart);
+    // The severity is lowered for an unused store outside production whose storage is declared
+    // ephemeral.
     return volatileStore(
         store, DisposableStores.lower(severity, subject, design), onlyVotersLackVolume);
   }
@@ -103,7 +115,7 @@ public final class VolatileStoreRule implements FailureModelRule {
       StoreAnalysis store, Severity severity, boolean onlyVotersLackVolume) {
     return violated(
             severity,
-            store.isOnOneHost()
+            /* Compose runs a store on one host. */ store.isOnOneHost()
                 ? "%s (%s) loses its %s with 'docker compose down': no named volume"
                 : "%s (%s) loses its %s when its container is replaced: no persistent volume",
             store.component(),

@@ -49,6 +49,7 @@ public final class UnboundedWaitRule implements Rule.OfFlow {
   private static RuleOutcome judge(CodeFlow flow, ConsultedFacts facts) {
     String client = facts.require(flow.fact(Attributes.CLIENT));
     Fact<Duration> longestCall = flow.fact(Attributes.LONGEST_CALL);
+    // A known limit on the duration of a call bounds the wait, whichever setting it comes from.
     if (longestCall.value().isPresent()) {
       return holds(
           "%s lets %s wait %s", flow.id(), client, Bound.words(facts.require(longestCall)));
@@ -80,7 +81,10 @@ public final class UnboundedWaitRule implements Rule.OfFlow {
                     + ", both shorter than the timeouts of this service's callers."));
   }
 
-  /** Whether a default of the library, such as Ribbon's or Feign's, already ends the wait. */
+  /**
+   * Whether a default of the library, such as Ribbon's or Feign's, already ends the wait. That of
+   * Apache HttpClient does not count: it allows 3 minutes for each read of the response.
+   */
   private static boolean hasUsableDefault(ResponseTimeout timeout) {
     return switch (timeout) {
       case FEIGN_DEFAULT, RIBBON_DEFAULT, UNKNOWN_DEFAULT -> true;

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
     },
     answers = false)
 public final class UnbrokenChainRule implements Rule.OfFlow {
-  /** The services in a chain of two calls. */
+
+  /** The number of services in a chain of two calls, which is the shortest that is flagged. */
   private static final int SHORT_CHAIN = 3;
 
   @Override

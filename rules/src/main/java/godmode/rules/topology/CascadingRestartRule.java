@@ -55,6 +55,7 @@ public final class CascadingRestartRule implements Rule.OfService {
     }
     String path = facts.require(service.fact(Attributes.LIVENESS_PATH));
     List<String> stores = checkedStores(service, design);
+    // An aggregate health path fails whenever one of the stores is down.
     if (stores.isEmpty() || !isAggregate(path, service, facts)) {
       return holds("the liveness probe of %s checks only its own state", service.id());
     }
@@ -109,6 +110,7 @@ public final class CascadingRestartRule implements Rule.OfService {
             // Spring Boot has a health indicator for RabbitMQ, but none for Kafka.
             .filter(store -> HEALTH_CHECKED_TYPES.contains(store.type()) || store.runs("rabbitmq"))
             .toList();
+    // A store that is "on one host" is deployed by Compose only.
     List<Cluster> storesOutsideCompose =
         stores.stream().filter(store -> !store.onOneHost()).toList();
     return (storesOutsideCompose.isEmpty() ? stores : storesOutsideCompose)

@@ -35,12 +35,14 @@ public final class ClientMissesFailoverRule implements FailureModelRule {
   @Override
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
     DerivedValue<Boolean> clientsFollow = store.replication().clientsFollow();
+    // The value rests on no facts if no client configuration was found.
     if (clientsFollow.facts().isEmpty()) {
       return notApplicable("no file shows how clients find the primary of %s", store.component());
     }
     if (facts.require(clientsFollow)) {
       return holds("the clients of %s follow its primary", store.component());
     }
+    // Consulting a fact adds it to the evidence of the finding.
     facts.consult(store.members());
     // The model blames the client only if the store fails over when a member is lost.
     if (store

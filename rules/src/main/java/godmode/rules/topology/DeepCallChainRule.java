@@ -47,7 +47,8 @@ public final class DeepCallChainRule implements Rule.OfService {
     CallChains observedCalls = CallChains.seen(design);
     // A chain of observed calls is preferred; otherwise configured addresses count as calls.
     boolean isObserved =
-        !observedCalls.isCalled(id) && observedCalls.longestChain(id).size() - 1 > MAX_CALLS;
+        /* A chain is reported only for its first service. */ !observedCalls.isCalled(id)
+            && observedCalls.longestChain(id).size() - 1 > MAX_CALLS;
     CallChains graph = isObserved ? observedCalls : CallChains.possible(design);
     if (graph.isCalled(id)) {
       return notApplicable("the call chain through %s is reported for its first service", id);

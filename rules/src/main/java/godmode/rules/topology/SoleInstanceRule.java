@@ -52,6 +52,8 @@ public final class SoleInstanceRule implements Rule.OfService {
     if (!SHARED_TYPES.contains(service.type())) {
       return notApplicable("%s is not a shared component", service.id());
     }
+    // If everything runs on one host, as is usual in development, a second instance would fail
+    // together with the first.
     if (design.environment().isForDevelopment() || FailureModel.of(design, service).isOnOneHost()) {
       return notApplicable("%s runs on the same host as its clients", service.id());
     }
@@ -70,6 +72,7 @@ public final class SoleInstanceRule implements Rule.OfService {
         users.stream()
             .flatMap(user -> design.service(user).stream())
             .map(user -> user.fact(Attributes.MEMBERS))
+            // The count must come from a file or a person, not from a vendor's default.
             .filter(FactOriginChecks::isWritten)
             .toList();
     if (!facts.any(clientInstanceCounts, count -> count > 1)) {

@@ -52,12 +52,15 @@ public final class StrandedClientRule implements Rule.OfLink {
             .service(link.source())
             .filter(client -> TOOL_TYPES.contains(client.type()))
             .isPresent();
+    // KNOWN_MEMBERS is the number of member addresses that the client is configured with.
     if (link.fact(Attributes.KNOWN_MEMBERS).isAbsent() || target.isEmpty() || isTool) {
       return notApplicable("%s is not configured with individual members", link.id());
     }
     Optional<Technology> server = target.get().technology();
     boolean discoversMembers =
         server.filter(it -> it.has(ClusteringTrait.CLIENTS_DISCOVER)).isPresent();
+    // The list matters only for products whose clients either learn the other members from a listed
+    // one, or use only the listed ones (CLIENTS_ARE_TOLD).
     if (!discoversMembers
         && server.filter(it -> it.has(ClusteringTrait.CLIENTS_ARE_TOLD)).isEmpty()) {
       return notApplicable("clients of %s do not choose a member", link.target());

@@ -36,6 +36,8 @@ public final class UnservedPortRule implements Rule.OfService {
   }
 
   private static RuleOutcome judge(Service service, ConsultedFacts facts) {
+    // The fact holds a host and port that the service calls, and is recorded only if the Service
+    // there does not seem to expose the port.
     if (service.fact(Attributes.UNSERVED_ADDRESS).isAbsent()) {
       return notApplicable("all ports that %s connects to are exposed", service.id());
     }

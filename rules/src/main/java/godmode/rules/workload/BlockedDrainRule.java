@@ -42,6 +42,7 @@ public final class BlockedDrainRule implements Rule.OfWorkload {
 
   private static RuleOutcome judge(RuleSubject workload, Design design, ConsultedFacts facts) {
     Fact<Integer> maxUnavailable = workload.fact(Attributes.MAX_UNAVAILABLE);
+    // A budget sets either maxUnavailable or minAvailable.
     Fact<Integer> limit =
         FactOriginChecks.either(maxUnavailable, workload.fact(Attributes.MIN_AVAILABLE));
     if (limit.isAbsent()) {
@@ -51,9 +52,13 @@ public final class BlockedDrainRule implements Rule.OfWorkload {
     int pods = facts.require(workload.fact(Attributes.MEMBERS));
     StoreAnalysis store = FailureModel.of(design, workload);
     int evictable = facts.require(store.memberGroup().drainTakes());
+    // A workload that is scaled to zero has no pod that could block a drain.
     if (evictable > 0 || pods == 0) {
       return holds("a drain may evict %d of %d instances", evictable, pods);
     }
+    // A drain blocked for voters is reported by the rule that also knows their quorum. That rule
+    // does not cover these pods if the voters are separate processes, and one or two voters have
+    // none to spare.
     // A drain blocked for voters is reported by the rule that also knows their quorum.
     if (pods > 2 && Quorum.isNeededBy(store) && !store.replication().dedicatedVoters()) {
       return notApplicable("the members of %s vote: see disruption-below-quorum", workload.id());
@@ -78,7 +83,7 @@ public final class BlockedDrainRule implements Rule.OfWorkload {
   private static Fix fix(StoreAnalysis store, int pods) {
     // Of one pod, or of two voters, none can be evicted without an outage.
     if (pods > 1 && !Quorum.isNeededBy(store)) {
-      return PlacementFixes.evictOneAtATime(store.subject(), true);
+      return PlacementFixes.evictOneAtATime(store.subject(), /* hasBudget= */ true);
     }
     return Fix.needsDecision(
             "Delete the budget of "

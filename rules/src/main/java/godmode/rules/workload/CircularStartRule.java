@@ -45,6 +45,8 @@ public final class CircularStartRule implements FailureModelRule {
       return notApplicable("no StatefulSet starts the members of %s", cluster.id());
     }
     Fact<ReadinessDependency> readinessNeeds = cluster.fact(Attributes.READINESS_NEEDS);
+    // The order matters only if the readiness probe is known to depend on something, or if the
+    // members need a quorum.
     if (readinessNeeds.isAbsent() && !Quorum.isNeededBy(store)) {
       return notApplicable("no member of %s is known to need a majority", cluster.id());
     }
@@ -56,8 +58,8 @@ public final class CircularStartRule implements FailureModelRule {
     if (order == StartOrder.PARALLEL) {
       return holds("the %d members of %s start together", members, cluster.id());
     }
-    // An unknown probe leaves nothing undecided, as the last finding holds for any probe.
-    // The remark below is true whatever the probe needs.
+    // An unknown probe does not leave the rule undecided, because the finding at the end of this
+    // method is true for any probe.
     if (!readinessNeeds.isAbsent()
         && facts.require(readinessNeeds) == ReadinessDependency.MAJORITY) {
       return deadlock(cluster, members, design);

@@ -13,6 +13,7 @@ public final class DisruptionBudgetLookup {
       Set.of(
           Attributes.MAX_UNAVAILABLE,
           Attributes.MIN_AVAILABLE,
+          // A store whose voters run in pods of their own has separate limits for them.
           Attributes.MAX_UNAVAILABLE.ofVoters(),
           Attributes.MIN_AVAILABLE.ofVoters());
 
@@ -20,6 +21,8 @@ public final class DisruptionBudgetLookup {
 
   /** The limit on evictions; empty if the files do not show one, as an operator may create it. */
   public static Optional<Fact<?>> limit(MemberGroup pods) {
+    // drainTakes() is the number of pods that a drain may evict, with the facts that it is derived
+    // from.
     return pods.drainTakes().facts().stream()
         .filter(fact -> BUDGET_ATTRIBUTES.contains(fact.attribute()) && !fact.isAbsent())
         .findFirst();

@@ -43,11 +43,15 @@ public final class ExhaustedConnectionsRule implements Rule.OfWorkload {
   }
 
   private static RuleOutcome judge(RuleSubject server, ConnectionBudget budget, Design design) {
+    // The bounds are the server's limit and the sizes of the clients' pools.
     List<MissingFact> missing =
         budget.bounds().stream().flatMap(it -> it.missing().stream()).toList();
     if (!missing.isEmpty()) {
       return new RuleOutcome.Undecided(missing);
     }
+    // The source of the evidence decides whether the finding fails a CI run. It does ("wiring") if
+    // pool sizes and instance counts alone exceed the limit; if detected limits of the programs are
+    // needed, the user must opt in.
     // A finding that needs no stated limit fails a check without an opt-in.
     String source = budget.isExceededByFacts() ? "wiring" : OptInSource.LIMITS.word();
     RuleOutcome outcome =
@@ -68,6 +72,7 @@ public final class ExhaustedConnectionsRule implements Rule.OfWorkload {
 
   private static RuleOutcome finding(String server, ConnectionBudget budget, Design design) {
     List<String> assumptions = new ArrayList<>();
+    // A demand is one client's pool. A client with an unknown number of instances was counted once.
     budget.demands().stream()
         .filter(it -> it.instances().isEmpty())
         .map(it -> it.client() + " runs at least 1 instance")
@@ -78,6 +83,7 @@ public final class ExhaustedConnectionsRule implements Rule.OfWorkload {
     if (budget.opened() <= limit.amount()) {
       assumptions.add("the clients are not superusers");
     }
+    // A limit that a detector has found may carry the name of its own setting.
     boolean hasSettingName = limit.source() instanceof Bound.OfLimit && !limit.setting().isEmpty();
     Fix fix = LimitFixes.shrinkPools(budget);
     return RuleOutcome.violated(

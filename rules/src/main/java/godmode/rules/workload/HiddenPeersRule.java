@@ -46,6 +46,8 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
     if (unreadyAddresses.isAbsent()) {
       return notApplicable("the members of %s do not look each other up by name", workload.id());
     }
+    // Replicas of a database wait only for their primary, which is ready alone. Redis Sentinels and
+    // members that vote need each other.
     // Replicas of a database wait only for their primary, which is ready alone.
     if (workload instanceof Cluster
         && workload.fact(Attributes.SENTINELS).isAbsent()
@@ -60,11 +62,16 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
     if (isPublished) {
       return holds("the %d members of %s find each other at once", members, workload.id());
     }
+    // A cluster of three or more suffers with any probe, unless it is only the optional cluster
+    // mode of a chart, which the chart's own values do not deploy. So does one for which a file
+    // explicitly leaves the addresses unpublished, as with the obsolete annotation.
     // A larger cluster suffers with any probe, and so does one that has the obsolete annotation.
     boolean suffersWithAnyProbe =
         (members > 2 && !Environment.CLUSTER_MODE.selects(design.environment()))
             || FactOriginChecks.isStated(unreadyAddresses);
     Fact<ReadinessDependency> readinessNeeds = workload.fact(Attributes.READINESS_NEEDS);
+    // The members deadlock if their probe needs any other member. An unknown probe leaves the rule
+    // undecided only if the finding depends on it.
     // An unknown probe leaves the rule undecided only if the finding depends on it.
     boolean deadlocks =
         !(suffersWithAnyProbe && readinessNeeds.isAbsent())
@@ -72,6 +79,8 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
     if (!deadlocks && !suffersWithAnyProbe) {
       return holds("each member of %s is ready without the others", workload.id());
     }
+    // For a service that is no store, losing a name for a moment is minor, so only a deadlock is
+    // serious.
     boolean isSerious =
         !design.environment().isForDevelopment() && (workload instanceof Cluster || deadlocks);
     return violated(

@@ -60,6 +60,7 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
   private static RuleOutcome judge(Cluster cluster, Design design, ConsultedFacts facts) {
     Recovery recovery =
         cluster.technology().map(technology -> RECOVERIES.get(technology.id())).orElse(null);
+    // LIVENESS_DEADLINE is how long a member may be unresponsive before the probe restarts it.
     if (cluster.fact(Attributes.LIVENESS_DEADLINE).isAbsent() || recovery == null) {
       return notApplicable("no liveness probe is known to disturb a recovery of %s", cluster.id());
     }
@@ -69,6 +70,7 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
     }
     // The proposed probe allows five times the usual duration, as recovery grows with the data.
     long allowedSeconds = 5 * recovery.duration().toSeconds();
+    // A log replay often ends within a minute, unlike a transfer of all data.
     boolean isOftenLongEnough =
         recovery.duration().equals(LOG_REPLAY) && deadline.compareTo(SHORT_REPLAY) >= 0;
     return violated(

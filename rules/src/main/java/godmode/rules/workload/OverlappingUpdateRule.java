@@ -54,6 +54,9 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
     StoreAnalysis analysis = FailureModel.of(design, workload);
     if (workload instanceof Cluster store) {
       Fact<Integer> members = store.fact(Attributes.MEMBERS);
+      // Members that are separate workloads (listed in members()) are not replicas of one workload
+      // that share its claim. The replica count must come from a file or a person, not from a
+      // vendor's default.
       // Members that are separate workloads are not replicas of one workload that share its claim.
       return store.members().size() < 2
               && FactOriginChecks.isWritten(members)
@@ -64,6 +67,8 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
     if (workload.fact(Attributes.CLAIM_ACCESS).isAbsent()) {
       return notApplicable("the access mode of the volume of %s is not known", workload.id());
     }
+    // An update hangs only if the old and the new pod run at the same time, and only one node can
+    // mount the volume.
     if (!facts.require(analysis.updateOverlaps())
         || facts.require(workload.fact(Attributes.CLAIM_ACCESS)) != VolumeAccess.ONE_NODE) {
       return holds("an update of %s does not wait for its volume", workload.id());
@@ -112,6 +117,7 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
     if (design.environment().isForDevelopment()) {
       return Severity.INFO;
     }
+    // A store of an unknown product may tolerate sharing its files, and a cache can be refilled.
     boolean holdsDurableData =
         store.technology().isPresent() && store.type() != ComponentType.CACHE;
     return holdsDurableData ? Severity.ERROR : Severity.WARNING;

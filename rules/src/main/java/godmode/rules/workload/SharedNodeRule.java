@@ -44,9 +44,11 @@ public final class SharedNodeRule implements FailureModelRule {
     String id = store.component();
     MemberGroup members = store.memberGroup();
     Replication replication = store.replication();
+    // Compose runs everything on one host, so there is no placement to judge.
     if (store.isOnOneHost() || members.nodeSpread().isAbsent()) {
       return notApplicable("no manifest places the members of %s", id);
     }
+    // If the voters are separate processes, the members only hold data and are judged here.
     if (Quorum.isNeededBy(store) && !replication.dedicatedVoters()) {
       return notApplicable("the members of %s vote: see node-quorum-loss", id);
     }
@@ -55,11 +57,14 @@ public final class SharedNodeRule implements FailureModelRule {
         || Environment.CLUSTER_MODE.selects(design.environment())) {
       return notApplicable("placement is left open in the environment %s", design.environment());
     }
+    // Without a known kind of replication, the members need not be replicas of each other.
     if (replication.family().isAbsent()) {
       return notApplicable("the members of %s may hold different data", id);
     }
     SpreadStrictness spread = facts.require(members.nodeSpread());
     int memberCount = facts.require(store.members());
+    // With in-sync replicas, as in Kafka, each topic or index chooses its own number of replicas,
+    // so a default of 1 does not rule them out.
     // Each topic or index chooses its own number of replicas, whatever the default is.
     if (memberCount < 2
         || (facts.consult(replication.family()) != ReplicationFamily.IN_SYNC_REPLICAS
@@ -70,13 +75,15 @@ public final class SharedNodeRule implements FailureModelRule {
     boolean isSpreadOverZones =
         !members.zoneSpread().isAbsent()
             && facts.consult(members.zoneSpread()) != SpreadStrictness.NONE;
+    // onOneNode() is the largest number of members that the files allow on one node.
     if (spread != SpreadStrictness.NONE
         || isSpreadOverZones
         || facts.require(members.onOneNode()) < memberCount) {
       return holds("the %d members of %s are spread over nodes", memberCount, id);
     }
     return violated(
-            DisposableStores.lower(severity(store, design), store.subject(), design),
+            /* Lowered for an unused, ephemeral store. */ DisposableStores.lower(
+                severity(store, design), store.subject(), design),
             "%s can lose %s members with one node: no anti-affinity spreads them",
             id,
             memberCount == 2 ? "both" : "all " + memberCount)
@@ -87,6 +94,7 @@ public final class SharedNodeRule implements FailureModelRule {
   }
 
   private static Severity severity(StoreAnalysis store, Design design) {
+    // The outage of a cache, or of a store for logs and metrics, loses no application data.
     boolean isMinor =
         store.isCache()
             || (store.subject() instanceof Cluster cluster

@@ -45,6 +45,8 @@ public final class UnreachableAddressRule implements Rule.OfCluster {
     if (advertised.isAbsent()) {
       return notApplicable("%s advertises no unreachable address", cluster.id());
     }
+    // A development store that no container connects to is used from the host, where localhost
+    // works.
     if (design.environment().isForDevelopment() && design.linksTo(cluster.id()).isEmpty()) {
       return notApplicable("developers connect to %s from the host", cluster.id());
     }
