@@ -29,7 +29,7 @@ import java.util.Optional;
     title = "client does not wait for replication",
     item = ChecklistItem.OPERATION_CONSISTENCY,
     since = "0.1",
-    // The rule needs no answers from the user.
+    // Passing this rule alone does not pass the checklist item.
     answers = false,
     checked = "https://kafka.apache.org/documentation/#producerconfigs_acks",
     sources = {
