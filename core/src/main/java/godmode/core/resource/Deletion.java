@@ -143,7 +143,12 @@ public record Deletion(
      */
     public Fate unless(String exception) {
       return new Fate(
-          outcome, because + ", unless " + exception, /* isCertain= */ false, steps, evidence);
+          outcome,
+          because + ", unless " + exception,
+          /* isCertain= */ false,
+          steps,
+          evidence,
+          leavesSnapshot);
     }
   }
 

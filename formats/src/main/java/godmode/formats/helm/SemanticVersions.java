@@ -64,28 +64,40 @@ final class SemanticVersions {
   private static boolean holds(String operator, long[] version, String boundText) {
     long[] bound = numbers(boundText);
     int order = Arrays.compare(version, bound);
+    // A bound such as 1.2 or 1.2.x stands for a range, so only its written numbers are compared.
+    int written = writtenNumbers(boundText);
+    int orderToRange = compareFirst(written, version, bound);
     return switch (operator) {
       case ">=" -> order >= 0;
-      case ">" -> order > 0;
-      case "<=" -> order <= 0;
+      case ">" -> orderToRange > 0;
+      case "<=" -> orderToRange <= 0;
       case "<" -> order < 0;
-      case "!=" -> order != 0;
-      // "~" allows only newer patches, and "^" also newer minor versions.
-      case "~" -> order >= 0 && version[0] == bound[0] && version[1] == bound[1];
-      case "^" -> order >= 0 && version[0] == bound[0];
-      default -> matchesWithWildcards(boundText, version);
+      case "!=" -> orderToRange != 0;
+      // "~" keeps the major and minor numbers, as far as they are written.
+      case "~" -> order >= 0 && compareFirst(Math.min(written, 2), version, bound) == 0;
+      // "^" keeps all up to the first number that is not 0: ^1.2 allows 1.9, but ^0.2 not 0.9.
+      case "^" -> {
+        int kept = bound[0] > 0 ? 1 : bound[1] > 0 ? 2 : 3;
+        yield order >= 0 && compareFirst(Math.min(written, kept), version, bound) == 0;
+      }
+      default -> orderToRange == 0;
     };
   }
 
-  /** {@code 2.x.x} and {@code 2} leave the rest open. */
-  private static boolean matchesWithWildcards(String pattern, long[] version) {
-    Matcher matcher = VERSION.matcher(pattern.strip());
-    for (int i = 0; matcher.matches() && i < 3; i++) {
-      String part = matcher.group(i + 1);
-      if (part != null && part.matches("\\d+") && Long.parseLong(part) != version[i]) {
-        return false;
-      }
+  private static int compareFirst(int count, long[] version, long[] bound) {
+    return Arrays.compare(version, 0, count, bound, 0, count);
+  }
+
+  /** Counts the numbers before the first wildcard or the end: 1 for {@code 2.x.x} and {@code 2}. */
+  private static int writtenNumbers(String version) {
+    Matcher matcher = VERSION.matcher(version.strip());
+    int count = 0;
+    while (matcher.matches()
+        && count < 3
+        && matcher.group(count + 1) != null
+        && matcher.group(count + 1).matches("\\d+")) {
+      count++;
     }
-    return true;
+    return count;
   }
 }

@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 
 /** Configurations of proxies that name one server in a line: Apache httpd and HAProxy. */
 public final class LineBasedProxyConfiguration {
+  /** Matches a line that ends with a list of flags that has P or proxy, such as {@code [P,L]}. */
+  private static final String PROXY_FLAG = "(?i).*\\[(.*,)?(P|proxy)(,.*)?]\"?\\s*";
 
   /**
    * Matches {@code ProxyPass /api http://api:8080/}; group 1 is the address, which is the only text
@@ -41,7 +43,8 @@ public final class LineBasedProxyConfiguration {
     for (int i = 0; i < lines.length; i++) {
       Matcher matcher = pattern.matcher(lines[i].replaceFirst("\r$", ""));
       // A RewriteRule proxies only with the flag [P]; otherwise it redirects the client.
-      boolean isRedirect = lines[i].strip().startsWith("RewriteRule") && !lines[i].contains("P");
+      boolean isRedirect =
+          lines[i].strip().startsWith("RewriteRule") && !lines[i].matches(PROXY_FLAG);
       if (matcher.matches() && !isRedirect) {
         SourceLocation location = new SourceLocation(file.path(), i + 1, matcher.start(1) + 1);
         endpoints.add(new Endpoint(/* technology= */ "", matcher.group(1), location));

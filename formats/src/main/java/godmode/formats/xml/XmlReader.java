@@ -81,10 +81,9 @@ public final class XmlReader {
     factory.setProperty(XMLInputFactory.IS_COALESCING, true);
     // The parser rejects white space before the XML declaration, so that is stripped and counted.
     XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(text.stripLeading()));
-    int skippedLines =
-        (int) text.substring(0, text.length() - text.stripLeading().length()).lines().count();
-    // Lines count from 1, and the last stripped line is the one in which the XML begins.
-    return tree(start.file(), start.line() - 1 + Math.max(0, skippedLines - 1), reader);
+    String stripped = text.substring(0, text.length() - text.stripLeading().length());
+    int skippedLines = stripped.length() - stripped.replace("\n", "").length();
+    return tree(start.file(), start.line() - 1 + skippedLines, reader);
   }
 
   private static Optional<XmlElement> tree(String path, int linesBefore, XMLStreamReader reader)

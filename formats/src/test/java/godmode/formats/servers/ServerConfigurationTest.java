@@ -39,8 +39,10 @@ class ServerConfigurationTest {
                       BalancerMember "ajp://a:8009" route=1
                     RewriteRule ^/x http://elsewhere/ [R]
                     # ProxyPass / http://old/
+                    RewriteRule ^/PDF http://documents/ [R=301,L]
+                    RewriteRule ^/ws ws://chat:3000/ [L,P]
                     """)))
-        .hasToString("[http://order:8080/ @1, ajp://a:8009 @3]");
+        .hasToString("[http://order:8080/ @1, ajp://a:8009 @3, ws://chat:3000/ @7]");
   }
 
   @Test
