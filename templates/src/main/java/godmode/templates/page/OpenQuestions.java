@@ -30,11 +30,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Words the last parts of the page: the questions that only people can answer, and the notes on
- * what the page leaves out.
+ * Words the last parts of the CAP analysis page: the questions that only people can answer, and the
+ * notes on what the page leaves out. A function is something that users do, such as "place an
+ * order". A need says what the outage of one component does to a function.
  */
 final class OpenQuestions {
+
+  /** How many monitoring components are named as examples. */
   private static final int EXAMPLES_MAX = 2;
+
+  /** How many of the risks that people have ruled out are listed. */
   private static final int DISMISSED_MAX = 3;
 
   private final PageContext context;
@@ -69,6 +74,7 @@ final class OpenQuestions {
   private Optional<Statement> unknownFunctions() {
     return context
         .deployment()
+        // A deployment without files is only a plan or source code, and has no place to cite.
         .filter(it -> context.functions().isEmpty() && !it.files().isEmpty())
         .map(
             it ->
@@ -114,6 +120,7 @@ final class OpenQuestions {
         .findFirst();
   }
 
+  /** Asks about the functions for which the design record promises nothing in a failure. */
   private Optional<Statement> undecided() {
     List<UserFunction> undecidedFunctions =
         context.functions().stream()
@@ -143,8 +150,9 @@ final class OpenQuestions {
     for (FunctionBehavior function : context.functions()) {
       for (ComponentNeed need : function.needs()) {
         Step caller = need.step().previous();
-        // Only the first uncertain step of a chain is asked about. Work goes on while tokens are
-        // valid, and a service's need of its database is not in doubt.
+        // Only the first uncertain step of a chain is asked about, and only if it would stop the
+        // function. Without an issuer of login tokens, work goes on until the tokens expire. A
+        // service's need of its database is not in doubt.
         if (!need.certain()
             && caller != null
             && caller.certain()
@@ -215,6 +223,8 @@ final class OpenQuestions {
   private Optional<Statement> unknownRoutes() {
     return context.design().services().stream()
         .filter(it -> it.type() == ComponentType.GATEWAY && context.isDeployed(it))
+        // The question is settled if a function is known to need it, or people have said that none
+        // does.
         .filter(it -> !context.isNeeded(it.id()) && !isDenied(it.id()))
         .findFirst()
         .map(
@@ -227,7 +237,10 @@ final class OpenQuestions {
                     .end());
   }
 
-  /** Stores of record to which no connection was found, so that a dash may hide an outage. */
+  /**
+   * Asks about stores with irreplaceable data to which no connection was found. The table of
+   * outages shows a dash for "not needed", which may then hide an outage.
+   */
   private Optional<Statement> unknownUsers() {
     List<StoreAnalysis> stores =
         context.stores().stream()
@@ -252,6 +265,8 @@ final class OpenQuestions {
   private Optional<Statement> unknownBroker() {
     return MessagePath.withoutBroker(context.design()).stream()
         .flatMap(it -> it.ends().stream())
+        // Only code that a function needs counts, and not code that belongs only to other
+        // deployments.
         .filter(it -> context.isNeeded(it.handler().owner()) && !context.isForeign(it.at()))
         .findFirst()
         .map(
@@ -267,7 +282,10 @@ final class OpenQuestions {
                     .end());
   }
 
-  /** Stores whose address is known, but not how they are run, if their users have a say in that. */
+  /**
+   * Asks about stores for which the effect of losing a member is unknown. Serverless and object
+   * stores are left out, because their users do not choose the replicas.
+   */
   private Optional<Statement> unknownStores() {
     List<StoreAnalysis> stores =
         context.stores().stream()
@@ -303,6 +321,7 @@ final class OpenQuestions {
     Map<Boolean, List<RuleSubject>> byTelemetry =
         context.analysis().graph().nodes().stream()
             .filter(it -> !shownIds.contains(it.id()) && context.isDeployed(it))
+            // If the design record says what each function does without it, nothing is left open.
             .filter(it -> !isAnsweredForAll(it.id()))
             // Stores are named first, in case the list is cut.
             .sorted(Comparator.comparing(it -> !FailureModel.holdsState(it)))
@@ -357,6 +376,8 @@ final class OpenQuestions {
   Optional<Statement> unread() {
     List<UnreadInput> unread =
         context.review().topology().unread().stream()
+            // Neither a detail, such as an unset value, nor a file that is certainly not deployed
+            // can hide a component. Files of other deployments do not concern this page.
             .filter(it -> !it.isDetail() && !it.isLeftOut() && !context.isForeign(it.at()))
             .toList();
     return unread.stream()

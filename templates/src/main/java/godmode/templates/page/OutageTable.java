@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Says what the outage of each component does to each function. It is a matrix with a row for the
+ * Says what the outage of each component does to each function, which is something that users do,
+ * such as "place an order". One such effect is a "need". The table is a matrix with a row for the
  * components that have the same effects. A matrix that would be too large, or largely unknown, is
  * folded into a row for each function, which holds only what is known.
  */
@@ -50,12 +51,15 @@ final class OutageTable {
     }
 
     static Column of(ComponentNeed need) {
+      // Two needs do not stop the function at once: an issuer of login tokens, which stay valid for
+      // a while, and a broker that perhaps only a listener uses.
       if (need.effect() != ComponentNeed.Effect.STOPS || need.isForTokens() || need.mayOnlyLag()) {
         return OTHER;
       }
       if (!need.certain()) {
         return MAY_STOP;
       }
+      // The extent says whether all of the function's work is affected.
       return need.extent() == ComponentNeed.Extent.ALL ? STOPS : IN_PART;
     }
   }
@@ -128,15 +132,18 @@ final class OutageTable {
   Legend legend(int rowsMax) {
     boolean isMatrix = !isFolded(rowsMax);
     return new Legend(
-        functions.stream().flatMap(it -> context.needs(it).stream()).anyMatch(it -> !it.certain()),
+        /* may= */ functions.stream()
+            .flatMap(it -> context.needs(it).stream())
+            .anyMatch(it -> !it.certain()),
+        // A dash marks a component that a function is known not to need.
         isMatrix
             && functions.stream()
                 .anyMatch(
                     it ->
                         components().stream()
                             .anyMatch(id -> it.need(id).isEmpty() && !isUnknown(it, id))),
-        isMatrix && !partlyUnknown().isEmpty(),
-        !isMatrix);
+        /* unknown= */ isMatrix && !partlyUnknown().isEmpty(),
+        /* folded= */ !isMatrix);
   }
 
   PageTable table(int rowsMax) {
@@ -147,6 +154,7 @@ final class OutageTable {
     List<List<Optional<Statement>>> rows =
         new ArrayList<>(componentGroups.stream().map(this::row).toList());
     Stream.of(Fault.NODE, Fault.ZONE)
+        // Nodes and zones get a row only if the deployment can lose one of several.
         .filter(it -> context.analysis().faults().contains(it) && !context.isOnOneHost())
         // The row for a zone is left out if it would repeat that for a node.
         .filter(it -> it == Fault.NODE || !effects(it).equals(effects(Fault.NODE)))
@@ -167,7 +175,10 @@ final class OutageTable {
         .toList();
   }
 
-  /** Where only settings are known, a missing connection is no evidence. */
+  /**
+   * Returns the effect, or a dash if the function does not need the component. It is a question
+   * mark where only settings are known, because a missing connection is then no evidence.
+   */
   private Statement cell(FunctionBehavior function, String component) {
     return context
         .need(function, component)
@@ -221,7 +232,8 @@ final class OutageTable {
     return impact.effect() == Impact.Effect.WORKS
         ? context
             .about(impact, context.definition(function.function()))
-            .text(function.isTraced() ? ImpactWords.label(impact.effect(), true) : "?")
+            .text(
+                function.isTraced() ? ImpactWords.label(impact.effect(), /* certain= */ true) : "?")
             .cell()
         : about(impact).text(ImpactWords.label(impact.effect(), impact.certain())).cell();
   }
@@ -293,6 +305,7 @@ final class OutageTable {
     }
     Map<String, List<String>> byOpening = new LinkedHashMap<>();
     for (ComponentNeed need : needs) {
+      // The heads of the other columns already name the effect.
       String opening =
           column == Column.OTHER
               ? ImpactWords.without(need, function.function().isBackgroundWork()) + " "

@@ -13,14 +13,23 @@ import java.util.stream.Stream;
  * The content of the CAP analysis, a one-page report on one deployment and on what its users lose
  * in a failure.
  *
- * @param subject which files it describes; none for a plan
+ * @param system the name of the system
+ * @param subject the sentence that says which files it describes; none for a plan
  * @param isAnswered whether the design record holds any decision that it shows
  * @param missing the parts without which it may mislead
+ * @param summary the opening sentences, on what is broken and what users can lose
  * @param diagram without text if there is nothing to connect
+ * @param outages what the outage of each component does to each thing that users do
+ * @param legend which symbols in the table of outages need an explanation
  * @param notes the notes on the table of outages
+ * @param stores what each fault does inside a store
+ * @param tradeOffs the choices between consistency and availability or latency
+ * @param fixes the recommended changes
  * @param otherRisks how many risks it leaves to the reports
  * @param needsSteps whether a fix needs steps on a running system
  * @param sound what the design already does well
+ * @param decisions what the design record decides
+ * @param questions the open questions that only people can answer
  * @param omissions what the page leaves out, apart from {@code missing}
  */
 public record Page(
@@ -58,7 +67,16 @@ public record Page(
   /** A line of a diagram that draws an arrow, of which readers see no word. */
   private static final Pattern ARROW = Pattern.compile("(?m)^ *n\\d+ \\S+ n\\d+$");
 
-  /** How much each section shows; {@code names} is the length of a list within a sentence. */
+  /**
+   * The most that each section shows.
+   *
+   * @param fixes the recommended changes
+   * @param rows the rows of the tables of outages and of decisions
+   * @param stores the rows of the table of stores
+   * @param notes the open questions, and the statements on what the design does well
+   * @param nodes the boxes of the diagram
+   * @param names the names in a list within a sentence
+   */
   private record Detail(int fixes, int rows, int stores, int notes, int nodes, int names) {}
 
   /** The levels to try, from the most detailed to the shortest. */
@@ -118,6 +136,8 @@ public record Page(
     return new Page(
         context.review().system(),
         scope.subject().stream().toList(),
+        // The design record shows in the table of decisions, or in the user functions that it
+        // names.
         !decided.rows().isEmpty() || !context.design().functions().isEmpty(),
         omissions.first(),
         new Summary(context).statements(),

@@ -29,8 +29,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What all sections of a page share: the deployment that it describes, queries about it, and the
- * {@code about} methods, which start a sentence that cites its evidence.
+ * What all sections of the CAP analysis page share: the deployment that it describes, queries about
+ * it, and the {@code about} methods, which start a sentence that cites its evidence. A function is
+ * something that users do, such as "place an order". A need says what the outage of one component
+ * does to a function.
  */
 final class PageContext {
   private final Review review;
@@ -40,7 +42,9 @@ final class PageContext {
   /** The relative path from the page to the reviewed directory, for links. */
   private final String pathToRoot;
 
+  /** The length above which a list of names in a sentence is cut. */
   private final int namesMax;
+
   private final ShortNames shortNames;
 
   /**
@@ -110,6 +114,8 @@ final class PageContext {
     boolean isOnOneHost = isOnOneHost();
     return analysis.risks().stream()
         .filter(it -> !(isOnOneHost && it.isOutageOfComponent()))
+        // A risk without components concerns the whole system. One that affects only monitoring is
+        // left out.
         .filter(
             it ->
                 it.components().isEmpty() || !it.components().stream().allMatch(this::isTelemetry))
@@ -138,6 +144,8 @@ final class PageContext {
   }
 
   private boolean isStated(ComponentNeed need) {
+    // DEGRADED means that the function works without the component. Monitoring is not something
+    // that users lose.
     return (need.certain() || need.effect() != ComponentNeed.Effect.DEGRADED)
         && !isTelemetry(need.component());
   }
@@ -173,7 +181,10 @@ final class PageContext {
   /** The stores that hold the data of the product, as opposed to logs, alarms or metadata. */
   List<StoreAnalysis> stores() {
     return FailureModel.of(design()).stream()
+        // An alarm topic only forwards notifications, and a bucket without a known user mostly
+        // holds logs or artifacts.
         .filter(it -> !it.isAlarmTopic() && !it.isUnattachedBucket())
+        // An internal store serves the infrastructure, such as one with a broker's metadata.
         .filter(
             it ->
                 it.subject() instanceof Cluster store
@@ -188,6 +199,7 @@ final class PageContext {
 
   /** Whether a component is a store whose data cannot be made again. */
   boolean holdsRecords(String component) {
+    // Recovery is analyzed for exactly these stores.
     return analysis.recovery().stream().anyMatch(it -> it.component().equals(component));
   }
 
@@ -202,6 +214,7 @@ final class PageContext {
 
   /** Whether the files of this deployment run it, as opposed to only naming its address. */
   boolean isDeployed(RuleSubject component) {
+    // Both attributes say what runs the component, which only the files that deploy it show.
     return component.facts().mentions(Attributes.ORCHESTRATOR)
         || component.facts().mentions(Attributes.PLATFORM);
   }
@@ -272,6 +285,7 @@ final class PageContext {
   List<SourceLocation> definition(String component) {
     Stream<SourceLocation> installationPlaces =
         design().installationsOf(component).stream()
+            // Files that only back up the component do not define it.
             .filter(it -> !it.hasOnlyPrecautions())
             .map(Installation::at);
     Stream<SourceLocation> detectionPlaces =

@@ -22,6 +22,7 @@ final class Scope {
     this.siblingDeployments =
         context.review().offeredDesigns().stream()
             .flatMap(it -> context.review().topology().deployment(it.environment()).stream())
+            // A deployment without files is only a plan or source code.
             .filter(it -> !it.files().isEmpty())
             .filter(it -> !it.environment().equals(context.design().environment()))
             .toList();
@@ -38,11 +39,13 @@ final class Scope {
     boolean sharesFiles =
         siblingDeployments.stream()
             .anyMatch(it -> !Collections.disjoint(it.files(), deployment.files()));
-    // The name is needed if the files also define another deployment. Otherwise it is left out for
+    // "default" only stands in for files that name no environment, so it is never shown. Another
+    // name is needed if the files also define another deployment. Otherwise it is left out for
     // development and Compose.
     if (!name.equals(Environment.DEFAULT)
         && (sharesFiles || (!name.isForDevelopment() && !context.isOnOneHost()))) {
       sentence.text("the deployment ").code(name.name()).text(", defined in ");
+      // A long list of paths could otherwise be taken for several deployments.
     } else if (deployment.files().size() > PATHS_MAX) {
       sentence.text("one deployment, defined in ");
     }
@@ -101,12 +104,16 @@ final class Scope {
         // A subset of this deployment's Compose files is not another configuration.
         .filter(it -> !context.isOnOneHost() || !deployment.files().containsAll(it.files()))
         .map(it -> label(it, deployment))
+        // The placeholder name "default" would tell readers nothing.
         .filter(it -> !it.equals(Environment.DEFAULT.name()))
         .distinct()
         .toList();
   }
 
-  /** The one path that sets another deployment apart, or else its name. */
+  /**
+   * Returns the one path that sets another deployment apart, or else its name. If several paths do
+   * and its files name no environment, the first path is used.
+   */
   private static String label(Deployment other, Deployment deployment) {
     List<String> distinguishingPaths =
         other.files().stream().filter(it -> !deployment.files().contains(it)).toList();

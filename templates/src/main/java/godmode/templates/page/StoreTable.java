@@ -36,6 +36,7 @@ final class StoreTable {
             // Stores of record come first, because the table may be cut.
             .sorted(Comparator.comparing(it -> !page.holdsRecords(it.component())))
             .toList();
+    // On a single Compose host, zones have no meaning.
     boolean hasZones = page.analysis().faults().contains(Fault.ZONE) && !page.isOnOneHost();
     this.faults =
         Stream.of(Fault.MEMBER, Fault.ZONE, Fault.PARTITION)
@@ -62,10 +63,13 @@ final class StoreTable {
       return page.functions().isEmpty();
     }
     if (!page.isNeeded(store.component())) {
+      // The table of outages says nothing about this store, so only a single self-run instance is
+      // too obvious.
       return page.functions().isEmpty()
           || ((Cluster) store.subject()).isManaged()
           || !store.members().is(1);
     }
+    // For a store that a function needs, the table of outages says all unless it has replicas.
     return store.members().value().filter(it -> it > 1).isPresent();
   }
 
@@ -145,6 +149,7 @@ final class StoreTable {
       return "";
     }
     if (fault == Fault.PARTITION) {
+      // Members that vote go on where they have a majority.
       boolean hasVoters = store.replication().voters().matches(it -> it > 1);
       return hasVoters ? " on the majority side" : " on one side";
     }

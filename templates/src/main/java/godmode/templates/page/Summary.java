@@ -87,12 +87,16 @@ final class Summary {
    */
   private Optional<Risk> worstLoss() {
     return page.risks().stream()
+        // Risks that need no fault are covered by brokenToday().
         .filter(it -> it.trigger() != Risk.Trigger.NONE && !FixList.isInMessageCode(page, it))
         .limit(1)
         // Damages are ordered from worst to least, and those before an outage concern data.
         .filter(it -> it.damage().compareTo(Risk.Damage.FULL_OUTAGE) < 0)
+        // A loss of messages that is only possible is too weak for the opening.
         .filter(it -> it.damage() != Risk.Damage.LOST_MESSAGES || it.certain())
-        // A loss of data counts only in a store of record, or in one that a function needs.
+        // Damages after LOST_MESSAGES, such as duplicates, always count. A loss counts only in a
+        // store
+        // whose data cannot be made again, or in one that a function needs.
         .filter(
             risk ->
                 risk.damage().compareTo(Risk.Damage.LOST_MESSAGES) > 0
@@ -108,6 +112,7 @@ final class Summary {
     List<String> similarStores = storesEmptiedAlike(risk);
     return about(risk)
         .prose(page.capitalized(risk.text().headline()))
+        // The cause says what shows that there is no backup.
         .prose(isAboutBackups && !cause.isEmpty() ? ": " + cause : "")
         .text(similarStores.isEmpty() ? "" : similarStores.size() == 1 ? ". So does " : ". So do ")
         .names(similarStores)
@@ -121,6 +126,7 @@ final class Summary {
         .filter(it -> it.equals(risk) || FixList.emptiesAlike(page, it, risk))
         .flatMap(it -> it.components().stream())
         .filter(it -> !it.equals(risk.component()))
+        // Only a store with irreplaceable data, or one that a function needs, is worth naming.
         .filter(it -> page.holdsRecords(it) || page.isNeeded(it))
         .toList();
   }
@@ -128,6 +134,7 @@ final class Summary {
   /** The greatest risk, where no other sentence would say what a fault does. */
   private Optional<Statement> worstOutage() {
     return page.risks().stream()
+        // The same risks are skipped as in worstLoss().
         .filter(it -> it.trigger() != Risk.Trigger.NONE && !FixList.isInMessageCode(page, it))
         .findFirst()
         .filter(
@@ -277,6 +284,7 @@ final class Summary {
     List<StoreRecovery> stores = page.analysis().recovery();
     return stores.stream()
         .findFirst()
+        // made() lists the backups that are really taken.
         .filter(unused -> stores.stream().allMatch(it -> it.made().isEmpty()))
         // A backup setting with an unknown value may be switched on.
         .filter(
@@ -291,6 +299,8 @@ final class Summary {
                     .text("No backup of ")
                     .names(stores.stream().map(StoreRecovery::component).toList(), "or")
                     .text(
+                        // NONE means that the files switch backups off; otherwise some may be made
+                        // elsewhere.
                         stores.stream().allMatch(it -> it.backup() == StoreRecovery.Backup.NONE)
                             ? " is set up"
                             : " was found in this repository")
