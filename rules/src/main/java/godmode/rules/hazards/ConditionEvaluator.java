@@ -10,11 +10,15 @@ import java.util.Optional;
 /**
  * Evaluates the conditions of a catalog hazard (a known harmful configuration of a product) on the
  * settings of one component, and records the evidence.
+ *
+ * @param component evaluates the conditions that are about the component rather than a setting
+ * @param evidence collects what the conditions used or missed, for the finding
  */
 record ConditionEvaluator(
     EffectiveSettings settings, ComponentConditions component, EvaluationEvidence evidence) {
 
   ThreeValuedTruth evaluate(HazardCondition condition) {
+    // A fact is a general property of the component, such as its size or version, and no setting.
     if (condition.isFact()) {
       return component.evaluate(condition);
     }
@@ -33,8 +37,11 @@ record ConditionEvaluator(
           case SHARED -> ThreeValuedTruth.of(component.neighbors().isShared(condition, values));
           default -> anyMember(condition, values);
         };
+    // A default was compared, but a file that was not read may override it, so the result is
+    // unknown. If the default does not meet the condition, nothing points to the hazard: it is
+    // speculative.
     return values
-        .missing() // an unread file may override the default
+        .missing()
         .map(
             missing ->
                 truth == ThreeValuedTruth.FALSE
@@ -56,6 +63,7 @@ record ConditionEvaluator(
    */
   private ThreeValuedTruth evaluateWritten(HazardCondition condition, SettingValues values) {
     boolean isWritten = settings.isWritten(condition.subject());
+    // The operand is true for "a file sets it", and false for "no file sets it".
     if (Boolean.parseBoolean(condition.operand())) {
       values.known().forEach(evidence::add);
       return ThreeValuedTruth.of(isWritten);
@@ -96,6 +104,7 @@ record ConditionEvaluator(
       return ThreeValuedTruth.FALSE;
     }
     enabledValues.forEach(evidence::add);
+    // The count is empty if the flag applies to all members, and their number is unknown.
     Optional<Integer> enabledMembers =
         values.isOnce() ? settings.members() : Optional.of(SettingValues.places(enabledValues));
     enabledMembers.ifPresent(count -> evidence.show(condition.subject(), "" + count));
@@ -114,10 +123,12 @@ record ConditionEvaluator(
           .map(it -> compare(value, condition, List.of("" + it)))
           .orElseGet(() -> component.missing("members"));
     }
+    // Only a comparison of amounts can name another setting, and only one that the catalog knows.
     if (!condition.operator().isComparison() || settings.technology().setting(operand).isEmpty()) {
       return compare(value, condition, condition.operands());
     }
     SettingValues otherSetting = settings.of(operand);
+    // The other setting is unknown, or it has neither a value nor a default to compare with.
     if (otherSetting.missing().isPresent() || otherSetting.known().isEmpty()) {
       return otherSetting.missing().map(evidence::unknown).orElse(ThreeValuedTruth.FALSE);
     }

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The shared implementation of the rules that the catalog defines as data. It delegates to the
- * definition that {@link #rule} returns.
+ * definition that {@link #rule} returns. A definition is a list of cases, each with the facts that
+ * it needs, the conditions under which it applies ({@code when}), and a message.
  */
 interface DeclarativeConditions extends DataDefinedRule {
   DeclarativeRule rule();

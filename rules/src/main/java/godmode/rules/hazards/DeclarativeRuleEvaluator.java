@@ -20,6 +20,8 @@ import java.util.Optional;
 /**
  * Judges one subject by a declarative rule: a catalog rule that only compares facts. Such a rule is
  * a list of cases, and the first case whose conditions hold gives the outcome.
+ *
+ * @param values looks up the facts of the subject by the names that the rule uses
  */
 record DeclarativeRuleEvaluator(FactValues values, RuleSubject subject, Design design) {
   DeclarativeRuleEvaluator(RuleSubject subject, Design design) {
@@ -82,13 +84,16 @@ record DeclarativeRuleEvaluator(FactValues values, RuleSubject subject, Design d
     // "written" asks whether the files set the fact at all; its operand is true or false.
     if (condition.operator() == Operator.WRITTEN) {
       Fact<?> fact = values.needed(condition.subject());
+      // An unknown fact is either absent (no file mentions it), or set to something unreadable.
       if (fact instanceof Fact.Unknown && !fact.isAbsent()) {
         return ThreeValuedTruth.UNKNOWN;
       }
+      // An answer such as "none" or "tbd" does not count as a value.
       boolean isWritten =
           !fact.isAbsent() && value.filter(PlaceholderAnswers::isPlaceholder).isEmpty();
       return ThreeValuedTruth.of(isWritten == Boolean.parseBoolean(condition.operand()));
     }
+    // An operand can name other facts in braces, whose values must be known, too.
     if (value.isEmpty() || !condition.operands().stream().allMatch(values::canFill)) {
       return ThreeValuedTruth.UNKNOWN;
     }

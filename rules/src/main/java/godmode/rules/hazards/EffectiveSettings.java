@@ -13,7 +13,12 @@ import godmode.core.review.SupportingFact;
 import java.util.List;
 import java.util.Optional;
 
-/** The settings of a component: the values in its files, or else the defaults of its version. */
+/**
+ * The settings of a component: the values in its files, or else the defaults of its version.
+ *
+ * @param technology the catalog entry of the product that the component runs
+ * @param workload the component, a store or a service
+ */
 record EffectiveSettings(Technology technology, RuleSubject workload) {
 
   /**
@@ -68,11 +73,14 @@ record EffectiveSettings(Technology technology, RuleSubject workload) {
 
   /** The place where a missing setting would be written. */
   List<SupportingFact> configuration() {
+    // The pseudo setting "configuration" marks where the settings of a server begin.
     return SupportingFact.of(fact("configuration"));
   }
 
   /** Present if configuration that was not read may set the key. */
   Optional<MissingFact> unread(String key) {
+    // Detectors record this pseudo setting where a server includes configuration that they cannot
+    // read. Without an origin, no file does that.
     Fact<?> unseenConfiguration = fact("unseen-configuration");
     String why =
         unseenConfiguration.value().map(String::valueOf).orElse("its configuration is incomplete");

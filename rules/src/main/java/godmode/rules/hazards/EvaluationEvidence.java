@@ -13,7 +13,11 @@ final class EvaluationEvidence {
   private final List<SupportingFact> supportingFacts = new ArrayList<>();
   private final List<MissingFact> missingFacts = new ArrayList<>();
   private final Map<String, String> valuesByPlaceholder = new HashMap<>();
+
+  /** Whether a value that meets a condition is set in a file, and is not a mere default. */
   private boolean hasWrittenValue;
+
+  /** Whether a condition is unknown although nothing in the repository suggests that it holds. */
   private boolean isSpeculative;
 
   void add(SettingValues.Value value) {

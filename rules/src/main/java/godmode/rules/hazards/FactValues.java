@@ -30,6 +30,7 @@ record FactValues(RuleSubject subject, Design design) {
       case "distributed" -> Optional.of("" + design.classification().isDistributed());
       case "has-functions" -> Optional.of("" + !design.functions().isEmpty());
       case "classification" -> Optional.of(design.classification().because());
+      // A store that is scaled to zero has no majority.
       case "majority" -> voters().value().filter(n -> n > 0).map(Majority::of).map(String::valueOf);
       case "voting-members" -> voters().value().map(String::valueOf);
       case "several-instances" ->
@@ -54,6 +55,7 @@ record FactValues(RuleSubject subject, Design design) {
   }
 
   Optional<Fact<?>> fact(String name) {
+    // Both names are computed from the number of voters, so that is the fact behind them.
     return name.equals("majority") || name.equals("voting-members")
         ? Optional.of(voters())
         : Attributes.named(name).map(subject::fact);
@@ -87,6 +89,7 @@ record FactValues(RuleSubject subject, Design design) {
             : Stream.empty();
     Optional<String> documentedKey =
         settings
+            // The mappings of a setting name the facts that it determines.
             .filter(it -> it.mappings().containsKey(name))
             .map(DocumentedSetting::key)
             .findFirst();

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 /**
  * Builds the fix for one subject from the remedy of a catalog rule.
  *
+ * @param subject the component or connection whose settings the fix changes
  * @param fill replaces the placeholders of a text
  * @param facts returns the current state of each setting that a remedy names
  */
@@ -35,6 +36,7 @@ record FixBuilder(
     for (Map.Entry<String, String> value : values.entrySet()) {
       fix = fix.changing(facts.apply(value.getKey()), fill.apply(value.getValue()));
     }
+    // Edits are further values to set, which the action describes in its own words.
     for (Map.Entry<String, String> edit : remedy.edits().entrySet()) {
       // A key is either "technology:setting" or a name that the rule itself can use.
       String[] nameParts = edit.getKey().split(":", 2);

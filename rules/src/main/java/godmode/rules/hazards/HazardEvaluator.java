@@ -25,6 +25,8 @@ final class HazardEvaluator {
   private final RuleSubject workload;
   private final Design design;
   private final EffectiveSettings settings;
+
+  /** Collects what the conditions used or missed, and the values for the placeholders of texts. */
   private final EvaluationEvidence evidence = new EvaluationEvidence();
 
   HazardEvaluator(Technology technology, Hazard hazard, RuleSubject workload, Design design) {
@@ -69,6 +71,7 @@ final class HazardEvaluator {
             ? hazard.inDevelopment()
             : Optional.of(hazard.severity()))
         .flatMap(Severity::ofWord)
+        // A warning becomes a remark for an ephemeral store that nothing uses, outside production.
         .map(severity -> DisposableStores.lower(severity, workload, design));
   }
 
@@ -89,6 +92,7 @@ final class HazardEvaluator {
    */
   private RuleOutcome undecided(Severity severity) {
     MissingFact firstMissing = evidence.missing().get(0);
+    // Speculative: the default does not meet the condition, and only an unread file could.
     return evidence.isWritten() || (!evidence.isSpeculative() && severity != Severity.INFO)
         ? new RuleOutcome.Undecided(evidence.missing())
         : RuleOutcome.notApplicable(

@@ -11,6 +11,13 @@ import java.util.function.Function;
 /**
  * The {@link RuleMetadata} of a rule from the catalog, which has no class to carry the annotation.
  * The components are the annotation's elements.
+ *
+ * @param item the checklist item to which the rule belongs
+ * @param since the version of godmode that introduced the rule
+ * @param sources the documents on which the rule is based
+ * @param answers whether a subject that passes the rule also passes its checklist item
+ * @param formerly earlier names of the rule
+ * @param checked the sources against which its stated consequence was verified; may be empty
  */
 @SuppressWarnings({
   "ArrayRecordComponent",

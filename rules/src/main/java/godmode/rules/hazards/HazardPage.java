@@ -13,15 +13,20 @@ import java.util.stream.Collectors;
 final class HazardPage {
   private HazardPage() {}
 
+  /**
+   * Returns the page.
+   *
+   * @param hazards the variants of one hazard, each with the product that has it
+   */
   static String of(List<HazardRule.Of> hazards) {
     StringBuilder page = new StringBuilder("# " + hazards.get(0).hazard().name() + "\n");
     appendHeading(page, "What it checks");
-    for (HazardRule.Of rule : hazards) {
+    for (HazardRule.Of variant : hazards) {
       page.append("- ")
-          .append(rule.technology().name())
+          .append(variant.technology().name())
           .append(": ")
           .append(
-              rule.hazard().when().stream()
+              variant.hazard().when().stream()
                   .map(HazardPage::condition)
                   .collect(Collectors.joining(", ")))
           .append("\n");
@@ -53,8 +58,10 @@ final class HazardPage {
 
   private static String condition(HazardCondition condition) {
     String operands = operands(condition, " or ");
+    // A fact, such as the number of members, is an ordinary word; the key of a setting is code.
     String subject = condition.isFact() ? condition.subject() : "`" + condition.subject() + "`";
     return switch (condition.operator()) {
+      // The operand of WRITTEN says whether the setting must be present or absent.
       case WRITTEN -> subject + (condition.operand().equals("true") ? " is set" : " is not set");
       case IS, ONE_OF -> subject + " is " + operands;
       case IS_NOT -> subject + " is not " + operands;
@@ -82,9 +89,13 @@ final class HazardPage {
   }
 
   private static void appendExample(
-      StringBuilder page, Technology technology, String title, Map<String, String> values) {
+      StringBuilder page,
+      Technology technology,
+      String title,
+      Map<String, String> exampleSettings) {
     page.append("### ").append(technology.name()).append(": ").append(title).append("\n\n```\n");
-    values.forEach((key, value) -> page.append(key).append(" = ").append(value).append("\n"));
+    exampleSettings.forEach(
+        (key, value) -> page.append(key).append(" = ").append(value).append("\n"));
     page.append("```\n\n");
   }
 }

@@ -57,7 +57,10 @@ final class HazardRule implements Rule.OfWorkload, DataDefinedRule {
     return outcomes.stream().filter(kind::isInstance).findFirst();
   }
 
-  /** A stateless component has no technology, but its settings show what it runs. */
+  /**
+   * Whether a component runs a product. A stateless component has no technology, but detectors
+   * record the pseudo setting "configuration" where they find the settings of the product.
+   */
   private static boolean runs(RuleSubject workload, Technology technology) {
     return workload instanceof Cluster cluster
         ? cluster.runs(technology.id())

@@ -21,7 +21,12 @@ final class MessagePlaceholders {
 
   private MessagePlaceholders() {}
 
-  /** Fills a text in one pass; a name without a value stays as it is. */
+  /**
+   * Fills a text in one pass; a name without a value stays as it is.
+   *
+   * @param values returns the value for the name in {@code {ttl}}
+   * @param keys returns the spelling of the key for the name in {@code {key:ttl}}
+   */
   static String fill(
       String text, Function<String, Optional<String>> values, UnaryOperator<String> keys) {
     return PLACEHOLDER

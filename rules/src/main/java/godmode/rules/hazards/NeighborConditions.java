@@ -13,8 +13,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Evaluates the conditions of a hazard that depend on other components than the judged workload. It
- * adds what it finds to {@code evidence}.
+ * Evaluates the conditions of a hazard (a known harmful configuration of a product) that depend on
+ * other components than the judged one.
+ *
+ * @param technology the product that the judged component runs
+ * @param workload the judged component
+ * @param evidence collects what is found, for the finding
  */
 record NeighborConditions(
     Technology technology, RuleSubject workload, Design design, EvaluationEvidence evidence) {
@@ -52,6 +56,7 @@ record NeighborConditions(
                 .filter(cluster -> cluster.technology().equals(store.technology()))
                 .count()
             == 1;
+    // The purpose can be recorded on the store itself, or on a service that uses it.
     Stream<Fact<String>> uses =
         Stream.concat(
             Stream.of(workload.fact(attribute)),
@@ -70,7 +75,10 @@ record NeighborConditions(
     return matchingUse.isPresent();
   }
 
-  /** With a second such store, or a broker, the queue of an application may be in either. */
+  /**
+   * Whether a service connects to no other store that could serve the purpose. With a second store
+   * of this product, or with RabbitMQ, the queue of an application may be in either.
+   */
   private boolean usesNoOtherCandidate(Service user, Cluster store) {
     return design.linksFrom(user.id()).stream()
         .flatMap(link -> design.cluster(link.target()).stream())

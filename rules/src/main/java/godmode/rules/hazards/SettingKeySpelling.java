@@ -12,7 +12,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Spells the key of a setting as the files of one component do. */
+/**
+ * Spells the key of a setting as the files of one component do.
+ *
+ * @param technology the catalog entry of the product that the component runs
+ * @param workload the component
+ */
 record SettingKeySpelling(Technology technology, RuleSubject workload) {
 
   /**
@@ -43,6 +48,9 @@ record SettingKeySpelling(Technology technology, RuleSubject workload) {
    * connection string. The written key is then not just another spelling of it.
    */
   private boolean isPartOfValue(String key, String writtenKey) {
+    // The keys differ, the written one is no known spelling of the setting, and the catalog has an
+    // extraction pattern that yields ("says") the setting from other settings, not from the files
+    // that "in" names.
     return !writtenKey.equals(key)
         && !SettingNameIndex.of(technology).key(writtenKey).equals(Optional.of(key))
         && technology.spelling().patterns().stream()

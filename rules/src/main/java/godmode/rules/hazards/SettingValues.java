@@ -10,10 +10,17 @@ import java.util.Optional;
 /**
  * Every value of one setting; members of a cluster may differ.
  *
+ * @param known the values that files set, or else the default; empty if there is none
  * @param missing why the value is unknown; beside a default, why that may not apply
  */
 record SettingValues(List<Value> known, Optional<MissingFact> missing) {
-  /** A value and its evidence. */
+
+  /**
+   * A value and its evidence.
+   *
+   * @param grounds the facts that show the value
+   * @param isWritten whether a file sets it; false for a default
+   */
   record Value(String text, List<SupportingFact> grounds, boolean isWritten) {
     static Value written(Fact.Known<String> known) {
       return new Value(known.known(), SupportingFact.of(known), true);
@@ -36,6 +43,7 @@ record SettingValues(List<Value> known, Optional<MissingFact> missing) {
   static SettingValues written(Fact<String> fact) {
     return fact.match(
         known -> new SettingValues(List.of(Value.written(known)), Optional.empty()),
+        // Files disagree about the value, so each of their values is kept.
         disputed ->
             new SettingValues(
                 disputed.sides().stream().map(Value::written).toList(), Optional.empty()),

@@ -30,10 +30,10 @@ final class ValueComparison {
           ThreeValuedTruth.of(operands.stream().anyMatch(operand -> same(value, operand, unit)));
       case IS_NOT ->
           ThreeValuedTruth.of(operands.stream().noneMatch(operand -> same(value, operand, unit)));
-      case BELOW -> compareAmounts(value, firstOperand, unit, n -> n < 0);
-      case ABOVE -> compareAmounts(value, firstOperand, unit, n -> n > 0);
-      case AT_LEAST -> compareAmounts(value, firstOperand, unit, n -> n >= 0);
-      case AT_MOST, ON_AT_MOST -> compareAmounts(value, firstOperand, unit, n -> n <= 0);
+      case BELOW -> compareAmounts(value, firstOperand, unit, sign -> sign < 0);
+      case ABOVE -> compareAmounts(value, firstOperand, unit, sign -> sign > 0);
+      case AT_LEAST -> compareAmounts(value, firstOperand, unit, sign -> sign >= 0);
+      case AT_MOST, ON_AT_MOST -> compareAmounts(value, firstOperand, unit, sign -> sign <= 0);
       case BEGINS_WITH ->
           ThreeValuedTruth.of(lowerCase(operands).stream().anyMatch(lowerCase(value)::startsWith));
       case INCLUDES -> ThreeValuedTruth.of(words(value).containsAll(lowerCase(operands)));
@@ -55,7 +55,7 @@ final class ValueComparison {
 
   static boolean same(String first, String second, String unit) {
     return BooleanSettingParser.isSame(first, second)
-        || compareAmounts(first, second, unit, n -> n == 0) == ThreeValuedTruth.TRUE;
+        || compareAmounts(first, second, unit, sign -> sign == 0) == ThreeValuedTruth.TRUE;
   }
 
   /** Splits a list such as {@code a, b} into words; hosts, paths and addresses stay whole. */

@@ -35,6 +35,12 @@ public final class CallerTimeoutTooShortRule implements Rule.OfWorkload {
         CallerTimeoutTooShortRule::finding);
   }
 
+  /**
+   * Words the finding.
+   *
+   * @param conflict a chain of timeouts, from the outermost caller to the callee, that do not fit
+   * @param chains the conflicting chains as text
+   */
   private static RuleOutcome finding(Comparison conflict, String chains, Fix fix) {
 
     // The shortest of the limits that must change is the one that ends the request.
@@ -45,6 +51,8 @@ public final class CallerTimeoutTooShortRule implements Rule.OfWorkload {
             .orElseThrow();
     // The component's own server closes the connection, whereas a proxy answers with a 504.
     boolean isCutByOwnServer = caller.isOf(Limit.Side.SERVER);
+    // The last limit is the longer one. If it applies to the whole process, and not to the
+    // connections of its server, the message attributes it to a call that the component makes.
     boolean isLongerLimitOnOutgoingCall = conflict.last().isOf(Limit.Side.PROCESS);
     return RuleOutcome.violated(
             Severity.WARNING,

@@ -30,6 +30,12 @@ final class Conflicts {
 
   /** Words the finding for the first conflict, with a fix that ends all of them. */
   interface Wording {
+
+    /**
+     * Returns the finding.
+     *
+     * @param chains the limits of the conflicts, as text for the message
+     */
     RuleOutcome of(Comparison first, String chains, Fix fix);
   }
 
@@ -55,12 +61,17 @@ final class Conflicts {
             .withEvidence(evidence(bounds(comparisons)));
   }
 
-  /** For each limit, the new amount that is farthest from the old one. */
+  /** For each limit (a bound), the proposed new amount that is farthest from the old one. */
   private static List<Adjustment> strictest(List<Comparison> conflicts) {
     Map<Bound, Adjustment> byBound = new LinkedHashMap<>();
     conflicts.stream()
         .flatMap(it -> it.adjustments().stream())
-        .forEach(it -> byBound.merge(it.bound(), it, (a, b) -> distance(b) > distance(a) ? b : a));
+        .forEach(
+            it ->
+                byBound.merge(
+                    it.bound(),
+                    it,
+                    (earlier, later) -> distance(later) > distance(earlier) ? later : earlier));
     return List.copyOf(byBound.values());
   }
 

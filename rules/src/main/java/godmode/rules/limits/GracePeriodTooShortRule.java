@@ -33,6 +33,12 @@ public final class GracePeriodTooShortRule implements Rule.OfWorkload {
         GracePeriodTooShortRule::finding);
   }
 
+  /**
+   * Words the finding.
+   *
+   * @param conflict the time limits of a shutdown that do not fit together
+   * @param chains the conflicting limits as text
+   */
   private static RuleOutcome finding(Comparison conflict, String chains, Fix fix) {
 
     // The chain lists the phases of the shutdown, and ends with the grace period.

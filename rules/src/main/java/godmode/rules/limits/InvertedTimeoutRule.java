@@ -36,6 +36,8 @@ public final class InvertedTimeoutRule implements Rule.OfFlow {
   }
 
   private static RuleOutcome judge(String method, Comparison comparison) {
+    // The comparison holds two limits, of the method and of its call. They conflict if the method
+    // gives up first.
     String methodLimit = comparison.first().words();
     String callLimit = comparison.last().words();
     if (!comparison.isConflict()) {

@@ -35,12 +35,20 @@ public final class KeepAliveTimeoutTooShortRule implements Rule.OfWorkload {
         KeepAliveTimeoutTooShortRule::finding);
   }
 
+  /**
+   * Words the finding.
+   *
+   * @param conflict the idle times of a client and of its server, which closes connections first
+   * @param chains the conflicting limits as text
+   */
   private static RuleOutcome finding(Comparison conflict, String chains, Fix fix) {
 
     boolean isPooled = conflict.type() == Comparison.Type.POOLED_CONNECTION;
     Bound client = conflict.first();
     Bound server = conflict.last();
     // With equal times, a request has to fall into the moment in which both sides close.
+    // With equal times, a request has to fall into the moment in which both sides close. If both
+    // are mere defaults as well, the finding is only a remark.
     boolean isRare = client.amount() == server.amount() && client.isDefault() && server.isDefault();
     return RuleOutcome.violated(
             isRare ? Severity.INFO : Severity.WARNING,

@@ -39,7 +39,9 @@ public final class MultipliedRetriesRule implements Rule.OfFlow {
   }
 
   private static RuleOutcome judge(CodeFlow flow, Comparison comparison, ConsultedFacts facts) {
+    // The mechanisms that retry, as text for the message.
     String layers = facts.require(flow.fact(Attributes.RETRIED_BY));
+    // The comparison multiplies the attempts of all layers, and is a conflict if that is too many.
     if (!comparison.isConflict()) {
       return RuleOutcome.holds("%s makes at most %d attempts", flow.id(), comparison.product());
     }

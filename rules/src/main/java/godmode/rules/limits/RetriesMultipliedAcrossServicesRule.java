@@ -34,6 +34,12 @@ public final class RetriesMultipliedAcrossServicesRule implements Rule.OfWorkloa
         RetriesMultipliedAcrossServicesRule::finding);
   }
 
+  /**
+   * Words the finding.
+   *
+   * @param conflict the attempts of each layer on one path, whose product is too large
+   * @param chains the attempts as text
+   */
   private static RuleOutcome finding(Comparison conflict, String chains, Fix fix) {
 
     return RuleOutcome.violated(

@@ -40,6 +40,8 @@ public final class UnfencedLeaderRule implements Rule.OfGuard {
     if (leader.kind() != MutualExclusionKind.LEADER) {
       return notApplicable("%s is not a leader election", leader.id());
     }
+    // An efficiency lock only avoids duplicate work. Unless the design record says so, the worse
+    // case is assumed.
     LockPurpose purpose =
         facts.assume(
             leader.fact(Attributes.PURPOSE),

@@ -40,6 +40,7 @@ public final class UnfencedLockRule implements Rule.OfGuard {
     if (lock.kind() != MutualExclusionKind.LOCK) {
       return notApplicable("%s is not a lock", lock.id());
     }
+    // A lock for efficiency only avoids duplicate work, and so needs no fencing.
     return facts.require(lock.fact(Attributes.PURPOSE)) == LockPurpose.EFFICIENCY
         ? holds("two holders of %s only waste work", lock.id())
         : FencingAnalysis.judge(lock, "lock", Severity.ERROR, facts);

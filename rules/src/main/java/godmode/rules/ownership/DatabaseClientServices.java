@@ -18,6 +18,8 @@ final class DatabaseClientServices {
 
   /** Whether a connection belongs to a service whose code is in the repository. */
   static boolean isOfOwnService(DependencyLink link, Design design, ConsultedFacts facts) {
+    // A data connection reads or writes a store. Only applications that serve requests count,
+    // unlike jobs, and a third-party image means that the code is elsewhere.
     return link.kind() == ConnectionKind.DATA
         && design
             .service(link.source())

@@ -49,6 +49,7 @@ public final class SharedDatabaseRule implements Rule.OfCluster {
         design.linksTo(store.id()).stream()
             .filter(link -> DatabaseClientServices.isOfOwnService(link, design, facts))
             .toList();
+    // Components that share a name may be the same service, so only one of them is counted.
     if (design.distinctServices(sources(clientLinks)).size() < 2) {
       return notApplicable("fewer than 2 services use %s", store.id());
     }

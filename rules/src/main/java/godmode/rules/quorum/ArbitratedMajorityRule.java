@@ -47,6 +47,8 @@ public final class ArbitratedMajorityRule implements FailureModelRule {
     int arbiters = facts.require(arbiterCount);
     int voters = ConsultedQuorum.of(store, quorum.get(), facts).voters();
     int dataMembers = voters - arbiters;
+    // Without data members, the counts are inconsistent. The w:majority that this rule is about is
+    // specific to MongoDB.
     if (arbiters == 0 || dataMembers < 1 || !ProductLookup.runs(store.subject(), "mongodb")) {
       return notApplicable("writes to %s do not wait for the votes of arbiters", store.component());
     }
@@ -57,6 +59,7 @@ public final class ArbitratedMajorityRule implements FailureModelRule {
           dataMembers, voters, Majority.of(voters));
     }
     return violated(
+            // It is an error if the design record forbids losing any acknowledged write.
             DeclaredGuarantees.noLoss(store.subject(), facts)
                 ? Severity.ERROR
                 : Severity.forLowRedundancy(design.environment(), store.subject())

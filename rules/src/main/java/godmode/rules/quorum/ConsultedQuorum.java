@@ -13,12 +13,14 @@ import godmode.rules.Plural;
 /**
  * The numbers of a {@link Quorum}, whose facts have become evidence of a judgment.
  *
+ * @param voters how many members vote
  * @param spare how many of the voters may fail
  */
 record ConsultedQuorum(int voters, int spare) {
   /** Requires the size of a quorum that the store needs. */
   static ConsultedQuorum of(StoreAnalysis store, Quorum quorum, ConsultedFacts facts) {
     RuleSubject subject = store.subject();
+    // Unless the files name the voters, all members vote.
     if (subject.fact(Attributes.VOTERS).isAbsent()) {
       // The model takes the smaller of two counts that disagree; a rule needs one.
       facts.require(subject.fact(Attributes.MEMBERS));

@@ -42,6 +42,7 @@ public final class CrowdedVoteRule implements FailureModelRule {
     // 0 stands for a product without a recommended maximum.
     int recommendedMax =
         ProductLookup.of(cluster)
+            // A product can have several groups of voters; "members" is that of its own servers.
             .flatMap(product -> product.quorum("members"))
             .map(quorum -> quorum.maximum().orElse(0))
             .orElse(0);
