@@ -211,6 +211,14 @@ class FixCommandTest {
   }
 
   @Test
+  void the_suggested_command_sees_the_findings_of_preview_rules() throws IOException {
+    write("db.yaml", STATEFUL_SET);
+
+    assertThat(Run.of("check", folder.toString(), "--preview").out())
+        .contains("run 'godmode fix --preview'");
+  }
+
+  @Test
   void a_claim_is_inserted_in_the_style_of_the_file() throws IOException {
     write("db.yaml", STATEFUL_SET);
 
