@@ -34,6 +34,7 @@ import java.util.Optional;
       "Bailis et al., Probabilistically Bounded Staleness, PVLDB 5(8), 2012",
       "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html"
     },
+    // Passing this rule alone does not satisfy the checklist item.
     answers = false)
 public final class DisjointLevelsRule implements Rule.OfFlow {
   @Override
@@ -62,6 +63,7 @@ public final class DisjointLevelsRule implements Rule.OfFlow {
           "R=%s + W=%s > N=%d, so every read sees the latest write",
           readLevel, writeLevel, replicationFactor);
     }
+    // The levels are those of CQL, which these two products speak.
     List<Cluster> stores =
         design.clusters().stream()
             .filter(store -> store.runs("cassandra") || store.runs("scylladb"))
@@ -74,6 +76,10 @@ public final class DisjointLevelsRule implements Rule.OfFlow {
         : violation(flow, replicationFactor, readLevel, writeLevel);
   }
 
+  /**
+   * Whether a Cassandra consistency level waits for at least a majority; the SERIAL levels run
+   * Paxos, which needs one.
+   */
   private static boolean isMajority(String level) {
     return level.endsWith("QUORUM") || level.endsWith("SERIAL") || level.equals("ALL");
   }

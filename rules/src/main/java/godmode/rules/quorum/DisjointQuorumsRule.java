@@ -52,7 +52,9 @@ public final class DisjointQuorumsRule implements Rule.OfCluster {
       return notApplicable("the read and write quorums of %s are not configured", store.id());
     }
     DerivedValue<Integer> copies = leaderless(store, design).replication().copies();
-    // The model takes the fewest copies of those that files disagree on, and those overlap best.
+    // If files disagree on the number of replicas, the failure model takes the smallest, with which
+    // quorums overlap most easily. Requiring the disputed fact leaves the outcome undecided
+    // instead.
     Fact<Integer> replicaCountFact =
         FactOriginChecks.either(
             store.fact(Attributes.REPLICATION_FACTOR), store.fact(Attributes.MEMBERS));
@@ -72,6 +74,7 @@ public final class DisjointQuorumsRule implements Rule.OfCluster {
     if (allowedStaleness.isPresent()) {
       return holds("the design allows stale reads of %s: %s", store.id(), allowedStaleness.get());
     }
+    // Stale reads are an error if the design record demands the latest value.
     Severity severity =
         DeclaredGuarantees.latestReads(store, facts) ? Severity.ERROR : Severity.WARNING;
     return violated(
@@ -99,7 +102,10 @@ public final class DisjointQuorumsRule implements Rule.OfCluster {
                         + ".reads: any' if stale reads are harmless."));
   }
 
-  /** Read and write quorums show a leaderless store where its product does not say otherwise. */
+  /**
+   * Analyzes the store. If its kind of replication ("family") is unknown, its read and write
+   * quorums show that it is leaderless.
+   */
   private static StoreAnalysis leaderless(Cluster store, Design design) {
     StoreAnalysis analysis = FailureModel.of(design, store);
     return analysis.replication().family().isAbsent()

@@ -28,6 +28,7 @@ import java.util.Optional;
     title = "node drains can break the quorum, or are blocked",
     item = ChecklistItem.SPLIT_BRAIN_PREVENTION,
     since = "0.1",
+    // Passing this rule alone does not satisfy the checklist item.
     answers = false,
     checked = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
     sources = {
@@ -52,6 +53,7 @@ public final class DisruptionBelowQuorumRule implements FailureModelRule {
     facts.requireAll(evictionLimit.get());
     ConsultedQuorum quorum = ConsultedQuorum.of(store, neededQuorum.get(), facts);
     int evictableVoters = facts.require(neededQuorum.get().voters().drainTakes());
+    // spare() is the number of voters that may fail. With none, no budget can help.
     if (quorum.spare() == 0) {
       return quorum.tooSmall(store);
     }
@@ -92,6 +94,6 @@ public final class DisruptionBelowQuorumRule implements FailureModelRule {
         .because(
             "Draining a node that runs one of these members never finishes. Operators then delete"
                 + " the pod by force, which bypasses every PodDisruptionBudget.")
-        .fix(PlacementFixes.evictOneAtATime(store.subject(), true));
+        .fix(PlacementFixes.evictOneAtATime(store.subject(), /* hasBudget= */ true));
   }
 }

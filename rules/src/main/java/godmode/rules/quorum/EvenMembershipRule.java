@@ -53,7 +53,9 @@ public final class EvenMembershipRule implements FailureModelRule {
     RuleSubject cluster = store.subject();
     int voters = ConsultedQuorum.of(store, quorum.get(), facts).voters();
     Fact<Integer> peers = cluster.fact(Attributes.PEERS);
-    // Members that the product's list of voters leaves out do not vote, so the count is misleading.
+    // PEERS is the length of the configured membership list. If a file sets it (not just a
+    // default),
+    // and the product votes by that list, unlisted members do not vote, so the count is misleading.
     if (FactOriginChecks.isWritten(peers)
         && facts.consult(peers) < voters
         && ProductLookup.of(cluster)
@@ -64,6 +66,7 @@ public final class EvenMembershipRule implements FailureModelRule {
     if (voters <= 1) {
       return notApplicable("a single member needs no vote: see single-copy");
     }
+    // VOTERS is set only where the voters are not simply all members.
     String noun = cluster.fact(Attributes.VOTERS).isAbsent() ? "member" : "voter";
     if (voters % 2 == 1) {
       return holds(
@@ -78,6 +81,10 @@ public final class EvenMembershipRule implements FailureModelRule {
         : evenCountViolation(cluster, voters, noun);
   }
 
+  /**
+   * Whether the product's catalog entry says that an even number does no harm in the quorum of its
+   * members, because it leaves one out of the vote.
+   */
   private static boolean excludesOneVoter(RuleSubject cluster) {
     return ProductLookup.of(cluster)
         .flatMap(product -> product.quorum("members"))

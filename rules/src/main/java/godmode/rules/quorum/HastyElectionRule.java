@@ -24,6 +24,7 @@ import java.time.Duration;
     title = "leader election timeouts are misconfigured",
     item = ChecklistItem.FAILURE_DETECTOR,
     since = "0.1",
+    // Passing this rule alone does not satisfy the checklist item.
     answers = false,
     checked = {
       "https://github.com/etcd-io/etcd/blob/main/server/embed/config.go",
@@ -56,7 +57,9 @@ public final class HastyElectionRule implements Rule.OfCluster {
     }
     Duration interval = facts.require(heartbeat);
     Duration timeout = facts.require(electionTimeout);
-    // The other product with these timeouts is Patroni, whose leader holds a lease.
+    // The other product with these timeouts is Patroni, whose leader holds a lease. There, the
+    // interval
+    // is the time for which a leader tries to renew it, and the timeout is the length of the lease.
     return cluster.runs("etcd")
         ? judgeEtcd(cluster, interval, timeout)
         : LeaderLease.judge(cluster, interval, timeout, facts);

@@ -40,6 +40,7 @@ public final class MismatchedPeersRule implements Rule.OfCluster {
   }
 
   private static RuleOutcome judge(Cluster cluster, ConsultedFacts facts) {
+    // The number of members that the configured membership list names.
     Fact<Integer> peers = cluster.fact(Attributes.PEERS);
     if (cluster
         .technology()
@@ -56,6 +57,7 @@ public final class MismatchedPeersRule implements Rule.OfCluster {
     Fact<Integer> members = cluster.fact(Attributes.MEMBERS);
     int deployedCount =
         facts.require(cluster.runs("kafka") ? voters : FactOriginChecks.either(voters, members));
+    // Except in Kafka, the list may also match the number of all members, non-voters included.
     if (listedCount == deployedCount
         || (!cluster.runs("kafka")
             && !members.isAbsent()

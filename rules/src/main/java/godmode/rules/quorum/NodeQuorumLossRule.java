@@ -26,6 +26,7 @@ import java.util.Optional;
     title = "losing one node can break the quorum",
     item = ChecklistItem.SPLIT_BRAIN_PREVENTION,
     since = "0.1",
+    // Passing this rule alone does not satisfy the checklist item.
     answers = false,
     checked =
         "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
@@ -47,6 +48,8 @@ public final class NodeQuorumLossRule implements FailureModelRule {
           "losing %s is acceptable in the environment %s", id, design.environment());
     }
     MemberGroup voters = requiredQuorum.get().voters();
+    // Compose runs all members on one host, so there is nothing to spread. Otherwise, the rule
+    // needs a manifest that places them.
     if (store.isOnOneHost() || voters.nodeSpread().isAbsent()) {
       return notApplicable("no manifest defines where the members of %s run", id);
     }
@@ -63,6 +66,7 @@ public final class NodeQuorumLossRule implements FailureModelRule {
           maxVotersOnOneNode, quorum.voters(), id);
     }
     return violated(
+            // A preferred spread works while nodes have room, so the risk is small.
             spread == SpreadStrictness.PREFERRED
                 ? Severity.INFO
                 : Severity.forLowRedundancy(design.environment(), store.subject()),

@@ -55,6 +55,7 @@ public final class UnguardedFailoverRule implements FailureModelRule {
     if (Quorum.isNeededBy(store)) {
       return holds("at most one side of %s continues: electing a leader takes a quorum", id);
     }
+    // The rule is about a primary and a replica that decide on a failover between themselves.
     if (facts.consult(replication.family()) != ReplicationFamily.PRIMARY_REPLICA
         || hasOutsideArbiter(store, facts)) {
       return notApplicable("the members of %s do not decide on a failover", id);
@@ -67,6 +68,7 @@ public final class UnguardedFailoverRule implements FailureModelRule {
     if (members > 2) {
       return notApplicable("it is not known what decides on the failover of %s", id);
     }
+    // A fenced primary stops itself, so that two primaries cannot arise.
     if (!replication.fenced().isAbsent() && facts.consult(replication.fenced())) {
       return holds("the primary of %s stops accepting writes when it is isolated", id);
     }
@@ -90,6 +92,7 @@ public final class UnguardedFailoverRule implements FailureModelRule {
   /** Sentinels decide from outside, and so does an operator, provider or manager like Patroni. */
   private static boolean hasOutsideArbiter(StoreAnalysis store, ConsultedFacts facts) {
     Fact<FailoverMode> failover = store.subject().fact(Attributes.FAILOVER);
+    // "Declared" means that a person stated it in the design record, rather than a deployment file.
     boolean isFailoverDeclared = FactOriginChecks.isDeclared(failover);
     Fact<Orchestrator> platform = store.subject().fact(Attributes.ORCHESTRATOR);
     // Only in a primary-backup product do the members decide themselves. On Kubernetes or at a

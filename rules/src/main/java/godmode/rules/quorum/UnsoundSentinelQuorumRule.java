@@ -46,17 +46,21 @@ public final class UnsoundSentinelQuorumRule implements Rule.OfCluster {
       return notApplicable("no Sentinel is known to monitor %s", redis.id());
     }
     if (redis.fact(Attributes.SENTINELS).value().isEmpty()) {
-      // The model takes the smaller of two counts that disagree; a rule needs one.
+      // The count is unknown or disputed, so this ends the judgment as undecided. The failure model
+      // alone would take the smaller of two counts that disagree.
       facts.requireAll(redis.fact(Attributes.SENTINELS));
     }
     Replication replication = FailureModel.of(design, redis).replication();
     int sentinelCount = facts.require(replication.voters());
-    // Fewer than three are too few with any quorum, so it need not be known.
+    // Fewer than three are too few with any quorum, so it need not be known. A configured quorum
+    // above their number is the worse defect, and is reported below.
     if (sentinelCount < 3
         && !(FactOriginChecks.isWritten(quorum) && facts.consult(quorum) > sentinelCount)) {
       return tooFew(redis, sentinelCount, design);
     }
-    // One Sentinel that needs all others is enough for the model to stop writes.
+    // If the failure model already knows that no Sentinel can be spared, as when one is configured
+    // to
+    // need all others, its number of votes is used. Otherwise, the configured quorum must be known.
     boolean needsAllSentinels = replication.spareVoters().is(0);
     return judgeQuorum(
         redis,

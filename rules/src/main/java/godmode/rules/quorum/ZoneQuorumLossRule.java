@@ -26,6 +26,7 @@ import java.util.Optional;
     title = "losing one zone breaks the quorum",
     item = ChecklistItem.SPLIT_BRAIN_PREVENTION,
     since = "0.1",
+    // Passing this rule alone does not satisfy the checklist item.
     answers = false,
     checked =
         "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
@@ -47,6 +48,8 @@ public final class ZoneQuorumLossRule implements FailureModelRule {
           "losing %s is acceptable in the environment %s", id, design.environment());
     }
     MemberGroup voters = requiredQuorum.get().voters();
+    // Compose runs all members on one host. Otherwise, a file must spread them over zones or name
+    // their number.
     if (store.isOnOneHost() || (voters.zoneSpread().isAbsent() && voters.zones().isAbsent())) {
       return notApplicable("the zones of %s are not known", id);
     }
@@ -69,7 +72,10 @@ public final class ZoneQuorumLossRule implements FailureModelRule {
     // Several zones, for this store or for the system, show the intent to survive the loss of one.
     boolean shouldSurviveZoneLoss =
         (zones.isPresent() && maxVotersInOneZone < quorum.voters())
-            || facts.optional(design.fact(Attributes.ZONES)).filter(n -> n > 1).isPresent();
+            || facts
+                .optional(design.fact(Attributes.ZONES))
+                .filter(systemZones -> systemZones > 1)
+                .isPresent();
     return violated(
             shouldSurviveZoneLoss
                 ? Severity.forLowRedundancy(design.environment(), store.subject())

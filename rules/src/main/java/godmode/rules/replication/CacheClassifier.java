@@ -15,6 +15,7 @@ final class CacheClassifier {
 
   /** Whether the store is a cache, unless the design record demands the latest data from it. */
   static boolean mayLoseData(StoreAnalysis store, ConsultedFacts facts) {
+    // The first test asks how this system uses the store, the second what its product is.
     return (store.isCache() || isCacheProduct(store.subject()))
         && !DeclaredGuarantees.latestReads(store.subject(), facts);
   }

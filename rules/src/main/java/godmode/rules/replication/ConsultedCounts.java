@@ -18,7 +18,10 @@ import godmode.rules.FactOriginChecks;
 final class ConsultedCounts {
   private ConsultedCounts() {}
 
-  /** Requires the members. Files that disagree on them describe different deployments. */
+  /**
+   * Returns the number of members. Files that disagree on it describe different deployments, so the
+   * judgment then ends as undecided.
+   */
   static int members(StoreAnalysis store, ConsultedFacts facts) {
     if (store.subject().fact(Attributes.MEMBERS) instanceof Fact.Disputed<Integer> disputed) {
       facts.requireAll(disputed);
@@ -28,6 +31,7 @@ final class ConsultedCounts {
 
   /** Whether a file or a person sets the value, or may do so where it cannot be read. */
   static boolean isConfigured(DerivedValue<?> value) {
+    // The first fact is the most telling one; a vendor's default does not count as written.
     return value.isKnown()
         ? value.facts().stream().findFirst().filter(FactOriginChecks::isWritten).isPresent()
         : !value.isAbsent();
@@ -36,6 +40,7 @@ final class ConsultedCounts {
   /** Whether it has several instances that are no cluster, so that none can hold a replica. */
   static boolean isUnjoined(StoreAnalysis store) {
     return store.members().matches(memberCount -> memberCount > 1)
+        // The SINGLE_NODE family means that each instance runs on its own.
         && store.replication().family().is(ReplicationFamily.SINGLE_NODE);
   }
 

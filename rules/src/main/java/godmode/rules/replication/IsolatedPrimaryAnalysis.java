@@ -22,6 +22,7 @@ final class IsolatedPrimaryAnalysis {
     RuleSubject subject = store.subject();
     // The finding rests on the automatic failover, so that must be known and cited.
     facts.require(store.replication().automaticFailover());
+    // The loss is minor in a cache, and where missing redundancy is only a remark anyway.
     boolean isMinor =
         CacheClassifier.mayLoseData(store, facts)
             || Severity.forLowRedundancy(design.environment(), subject) == Severity.INFO;

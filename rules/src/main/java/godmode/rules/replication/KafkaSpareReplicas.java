@@ -32,6 +32,7 @@ final class KafkaSpareReplicas {
   /**
    * Judges a topic, or the defaults of a broker.
    *
+   * @param owner the topic or broker whose settings are judged
    * @param store the broker with the settings that hold for the owner
    */
   static RuleOutcome judge(RuleSubject owner, StoreAnalysis store, ConsultedFacts facts) {
@@ -42,10 +43,12 @@ final class KafkaSpareReplicas {
     Replication replication = StoreVariants.joined(store).replication();
     int minInSync = facts.require(replication.copiesNeeded());
     int replicas = facts.require(store.replicationFactor());
+    // Spare replicas exist only on paper if the brokers form no cluster ("unjoined"), or are too
+    // few.
     if (minInSync < replicas && ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
     }
-    if (minInSync < replicas && store.members().matches(n -> n < replicas)) {
+    if (minInSync < replicas && store.members().matches(brokerCount -> brokerCount < replicas)) {
       return notApplicable("%s has fewer than %d brokers for the replicas", broker.id(), replicas);
     }
     if (minInSync < replicas) {
@@ -62,7 +65,8 @@ final class KafkaSpareReplicas {
         replicas == 2
             ? KafkaFixes.threeReplicas(owner, broker, minInSync)
             : KafkaFixes.lowerMinimum(owner, broker, minimum, Math.max(1, replicas - 1));
-    // With several replicas, every version needs all of them, so the version need not be known.
+    // Before 3.7, a minimum above the replicas rejects every write. With several replicas, every
+    // version needs all of them, so the version counts only if a file states it.
     boolean versionMatters =
         replicas == 1 || FactOriginChecks.isWritten(broker.fact(Attributes.VERSION));
     if (minInSync > replicas

@@ -66,9 +66,11 @@ public final class LoneInSyncReplicaRule implements Rule.OfCluster {
     int minInSync =
         controllers.isPresent() ? facts.require(minimum) : facts.require(replicasNeeded);
     int replicas = facts.require(replicationFactorFact);
+    // Brokers that form no cluster cannot hold replicas for each other.
     if (ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
     }
+    // Too few brokers are another defect. This is checked only if their number is known.
     if (broker.fact(Attributes.MEMBERS).value().isPresent()
         && facts.consult(store.members()) < replicas) {
       return notApplicable("%s has fewer than %d brokers for the replicas", broker.id(), replicas);
@@ -80,6 +82,7 @@ public final class LoneInSyncReplicaRule implements Rule.OfCluster {
       return holds("acknowledged records of %s are on %d replicas", broker.id(), minInSync);
     }
     return violated(
+            // The loss is an error if the design record says that no data may be lost.
             DeclaredGuarantees.noLoss(broker, facts) ? Severity.ERROR : Severity.WARNING,
             "%s can lose acknowledged writes: 1 of %d replicas is enough (min.insync.replicas=1)",
             broker.id(),

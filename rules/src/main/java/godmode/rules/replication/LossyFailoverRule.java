@@ -30,6 +30,7 @@ import godmode.rules.fixes.FailoverFixes;
     title = "failover can lose acknowledged writes",
     item = ChecklistItem.REPLICATION_TOPOLOGY,
     since = "0.1",
+    // Passing this rule alone does not satisfy the checklist item.
     answers = false,
     checked = "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
     sources = {
@@ -50,6 +51,7 @@ public final class LossyFailoverRule implements FailureModelRule {
         return holds("%s has too few Sentinels for a failover", subject.id());
       }
     }
+    // A primary that is not fenced keeps accepting writes while it is isolated.
     if (promotesReplicas(store) && !facts.require(store.replication().fenced())) {
       return IsolatedPrimaryAnalysis.judge(store, design, facts);
     }
@@ -88,6 +90,7 @@ public final class LossyFailoverRule implements FailureModelRule {
     return replication.family().is(ReplicationFamily.PRIMARY_REPLICA)
         && replication.automaticFailover().is(true)
         && !replication.fenced().isAbsent()
+        // With a single copy, there is no replica to promote.
         && !replication.copies().is(1);
   }
 }

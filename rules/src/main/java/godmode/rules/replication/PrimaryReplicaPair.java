@@ -18,7 +18,11 @@ import java.util.Optional;
 final class PrimaryReplicaPair {
   private PrimaryReplicaPair() {}
 
-  /** Empty if the store has no such counterpart. */
+  /**
+   * Judges a store that is one half of such a pair; empty if it has no counterpart.
+   *
+   * @param severity that of the finding if nothing promotes the replica
+   */
   static Optional<RuleOutcome> judge(
       Cluster store, Severity severity, Design design, ConsultedFacts facts) {
     return PrimaryReplicaPairs.primaryOf(store, design)

@@ -38,6 +38,8 @@ import java.util.List;
       "https://kafka.apache.org/documentation/#basic_ops_add_topic"
     })
 public final class ReplicationBeyondMembersRule implements Rule.OfCluster {
+
+  /** The replication factor for data, and those of Kafka's internal topics. */
   private static final List<Attribute<Integer>> FACTORS =
       List.of(
           Attributes.REPLICATION_FACTOR,
@@ -51,6 +53,7 @@ public final class ReplicationBeyondMembersRule implements Rule.OfCluster {
 
   private static RuleOutcome judge(Cluster cluster, Design design, ConsultedFacts facts) {
     List<Fact<Integer>> factors =
+        // isSet keeps the factors that a file or a person sets, and drops a vendor's defaults.
         FACTORS.stream().map(cluster::fact).filter(FactOriginChecks::isSet).toList();
     if (factors.isEmpty()) {
       return notApplicable("the replication factor of %s is not configured", cluster.id());
@@ -62,6 +65,7 @@ public final class ReplicationBeyondMembersRule implements Rule.OfCluster {
     int members = ConsultedCounts.members(store, facts);
     if (replicas <= members) {
       factors.forEach(facts::consult); // One that is unknown may be larger.
+      // Instances that form no cluster ("unjoined") cannot hold replicas, however many there are.
       return ConsultedCounts.isUnjoined(store)
           ? ConsultedCounts.unjoined(store)
           : holds("%s on %s", Plural.of(replicas, "replica"), Plural.of(members, "member"));

@@ -14,15 +14,21 @@ import java.util.Optional;
 final class ReplicationExemptions {
   private ReplicationExemptions() {}
 
+  /**
+   * Returns the reason why the rule does not apply to a store; empty if the store should have
+   * replicas.
+   */
   static Optional<RuleOutcome> from(Cluster store, Design design) {
     if (!store.type().keepsState()) {
       return Optional.of(
           notApplicable("%s is stateless: its type is %s", store.id(), store.type().word()));
     }
+    // A coordinator of an unknown product may be a Redis Sentinel.
     if (store.type() == ComponentType.COORDINATION && store.technology().isEmpty()) {
       return Optional.of(
           notApplicable("the product of %s is not known; a Sentinel stores no data", store.id()));
     }
+    // MANAGED marks a cloud service, whose replication the provider runs.
     if (store
         .technology()
         .flatMap(Technology::consensus)

@@ -32,6 +32,7 @@ final class SingleCoordinatorAnalysis {
     }
     return design.linksTo(cluster.id()).stream()
         .flatMap(link -> design.cluster(link.source()).stream())
+        // The number of members must be configured; a vendor's default shows no intent.
         .filter(store -> FactOriginChecks.isWritten(store.fact(Attributes.MEMBERS)))
         // Three or more members show that the store is meant to survive a failure.
         .filter(

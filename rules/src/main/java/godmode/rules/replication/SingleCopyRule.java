@@ -50,6 +50,7 @@ public final class SingleCopyRule implements Rule.OfCluster {
     }
     int members = facts.require(cluster.fact(Attributes.MEMBERS));
     StoreAnalysis store = FailureModel.of(design, cluster);
+    // The SINGLE_NODE family means that the instances form no cluster.
     if (members > 1 && store.replication().family().is(ReplicationFamily.SINGLE_NODE)) {
       return SinglePointOfFailureAnalysis.unjoined(store, members, facts);
     }
@@ -60,10 +61,12 @@ public final class SingleCopyRule implements Rule.OfCluster {
         && DeclaredGuarantees.staleReads(cluster, facts).isPresent()) {
       return holds("the cache can be refilled: the design record allows stale reads");
     }
+    // Data in a cache, and logs, metrics or traces, are less harmful to lose.
     Severity severity =
         CacheClassifier.mayLoseData(store, facts) || design.isObservabilityStore(cluster)
             ? Severity.INFO
             : Severity.forLowRedundancy(design.environment(), cluster);
+    // The primary and its replica may be deployed as two separate components.
     Optional<RuleOutcome> pairOutcome = PrimaryReplicaPair.judge(cluster, severity, design, facts);
     if (members > 1) {
       return pairOutcome.orElseGet(
@@ -78,6 +81,7 @@ public final class SingleCopyRule implements Rule.OfCluster {
    * One member is a choice that files show to everybody. It is a defect only against a decision.
    */
   private static RuleOutcome judgeSingleMember(Cluster store, Severity severity) {
+    // A decision about partitions presupposes replicas; a vendor's default is no such decision.
     if (!FactOriginChecks.isWritten(store.fact(Attributes.PARTITION))) {
       return notApplicable("the design record demands no replicas of %s", store.id());
     }

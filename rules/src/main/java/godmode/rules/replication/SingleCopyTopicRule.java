@@ -52,6 +52,7 @@ public final class SingleCopyTopicRule implements Rule.OfChannel {
     int replicas = facts.require(factor(topic));
     StoreAnalysis store = StoreVariants.ofTopic(design, topic);
     int brokers = ConsultedCounts.members(store, facts);
+    // Brokers that form no cluster ("unjoined") cannot hold replicas for each other.
     if (ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
     }
@@ -68,9 +69,10 @@ public final class SingleCopyTopicRule implements Rule.OfChannel {
         design.channels().stream()
             .filter(other -> other.broker().id().equals(broker.id()))
             .filter(other -> FactOriginChecks.isWritten(factor(other)))
-            .filter(other -> facts.any(List.of(factor(other)), n -> n == 1))
+            .filter(other -> facts.any(List.of(factor(other)), otherReplicas -> otherReplicas == 1))
             .sorted(Comparator.comparing(MessageChannel::id))
             .toList();
+    // All such topics share one finding, which the first of them reports.
     return unreplicatedTopics.get(0).id().equals(topic.id())
         ? unreplicated(
             unreplicatedTopics, brokers, Severity.forLowRedundancy(design.environment(), broker))

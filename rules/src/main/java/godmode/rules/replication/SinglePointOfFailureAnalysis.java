@@ -34,6 +34,7 @@ final class SinglePointOfFailureAnalysis {
     if (ProductLookup.of(subject).isEmpty()) {
       return notApplicable("it is not known how %s replicates", subject.id());
     }
+    // The finding rests on the kind of replication, so that must be known and cited.
     facts.require(store.replication().family());
     return violated(
             Severity.WARNING,
@@ -57,7 +58,8 @@ final class SinglePointOfFailureAnalysis {
       StoreAnalysis store, int members, Severity severity, ConsultedFacts facts) {
     RuleSubject subject = store.subject();
     Fact<Integer> replicationFactor = subject.fact(Attributes.REPLICATION_FACTOR);
-    // Defaults and single topics have rules of their own.
+    // Only a factor that is configured for the whole store counts here. A vendor's default and the
+    // factors of single topics have rules of their own.
     if (FactOriginChecks.isWritten(replicationFactor) && facts.require(replicationFactor) == 1) {
       return violated(
               severity,
@@ -70,6 +72,7 @@ final class SinglePointOfFailureAnalysis {
           // Three replicas are the usual advice, if there are enough members.
           .fix(StorageFixes.raiseFactor(subject, Math.min(3, members)));
     }
+    // Asks the failure model whether losing one member does harm because no replica takes over.
     boolean lacksFailover =
         store
             .outcome(Fault.MEMBER)
@@ -81,7 +84,11 @@ final class SinglePointOfFailureAnalysis {
         : holds("%d members", members);
   }
 
-  /** A primary with replicas and no failover. */
+  /**
+   * Judges a primary that has replicas, but for which no failover was found.
+   *
+   * @param replica how the message names the replica: its id, or "a replica"
+   */
   static RuleOutcome unpromoted(
       RuleSubject store, String replica, Severity severity, ConsultedFacts facts) {
     Fact<FailoverMode> failover = store.fact(Attributes.FAILOVER);

@@ -30,6 +30,7 @@ import godmode.rules.fixes.StorageFixes;
     title = "synchronous replication has no spare replica",
     item = ChecklistItem.REPLICATION_TOPOLOGY,
     since = "0.1",
+    // Passing this rule alone does not satisfy the checklist item.
     answers = false,
     checked = {
       "https://cloudnative-pg.io/documentation/current/replication/",
@@ -44,14 +45,17 @@ public final class SynchronousWithoutSpareRule implements FailureModelRule {
   public RuleOutcome judge(StoreAnalysis store, Design design, ConsultedFacts facts) {
     Replication replication = store.replication();
     DerivedValue<ReplicationFamily> family = replication.family();
-    Fact<Integer> standbys =
+    Fact<Integer> requiredStandbys =
         FactOriginChecks.either(
             store.subject().fact(Attributes.SYNCHRONOUS_COPIES),
             store.subject().fact(Attributes.MIN_REPLICAS_TO_WRITE));
+    // A leaderless store always waits for its write quorum. A primary waits only if a file says so:
+    // by a number of standbys, or by another setting from which the needed copies follow.
     boolean waitsForReplicas =
         family.is(ReplicationFamily.LEADERLESS)
             || (family.is(ReplicationFamily.PRIMARY_REPLICA)
-                && (!standbys.isAbsent() || !replication.copiesNeeded().evidence().isEmpty()));
+                && (!requiredStandbys.isAbsent()
+                    || !replication.copiesNeeded().evidence().isEmpty()));
     if (!waitsForReplicas) {
       return notApplicable(
           "the number of synchronous replicas of %s is not configured", store.component());
@@ -61,6 +65,7 @@ public final class SynchronousWithoutSpareRule implements FailureModelRule {
     if (copiesNeeded < 2) {
       return notApplicable("writes to %s wait for no second replica", store.component());
     }
+    // Records the number of members as evidence of the finding.
     facts.consult(store.members());
     int copies = facts.require(replication.copies());
     if (copiesNeeded < copies) {

@@ -61,6 +61,7 @@ public final class ThinConnectorStateRule implements Rule.OfService {
     int replicas = facts.require(factor);
     StoreAnalysis store = FailureModel.of(design, kafka);
     int brokers = ConsultedCounts.members(store, facts);
+    // Brokers that form no cluster ("unjoined") cannot hold replicas for each other.
     if (ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
     }
@@ -74,6 +75,7 @@ public final class ThinConnectorStateRule implements Rule.OfService {
         factor.key().map(key -> key + " and its counterparts").orElse("the replication factors")
             + " for the config, offset and status topics";
     return violated(
+            // Two replicas survive one failure, so only a single one deserves a warning.
             replicas == 1 ? Severity.WARNING : Severity.INFO,
             "%s keeps its state in topics with %s, although %s has %d brokers",
             service.id(),

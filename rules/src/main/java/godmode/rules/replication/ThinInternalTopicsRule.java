@@ -61,6 +61,7 @@ public final class ThinInternalTopicsRule implements Rule.OfCluster {
         FactOriginChecks.firstWritten(factors, Comparator.naturalOrder()).orElse(factors.get(0));
     int replicas = facts.require(smallest);
     int brokers = ConsultedCounts.members(store, facts);
+    // Brokers that form no cluster ("unjoined") cannot hold replicas for each other.
     if (ConsultedCounts.isUnjoined(store)) {
       return ConsultedCounts.unjoined(store);
     }
@@ -74,6 +75,7 @@ public final class ThinInternalTopicsRule implements Rule.OfCluster {
     }
     String key = SettingKeys.of(smallest, kafka);
     return violated(
+            // Two replicas survive one failure, and a single one is normal in development.
             replicas == 1 && !design.environment().isForDevelopment()
                 ? Severity.WARNING
                 : Severity.INFO,

@@ -47,6 +47,7 @@ public final class TopicBeyondBrokersRule implements Rule.OfChannel {
     StoreAnalysis store = StoreVariants.ofTopic(design, topic);
     int brokers = ConsultedCounts.members(store, facts);
     if (replicas <= brokers) {
+      // Brokers that form no cluster ("unjoined") cannot hold replicas, however many there are.
       return ConsultedCounts.isUnjoined(store)
           ? ConsultedCounts.unjoined(store)
           : holds("%s on %s", Plural.of(replicas, "replica"), Plural.of(brokers, "broker"));
