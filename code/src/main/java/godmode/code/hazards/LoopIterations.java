@@ -32,7 +32,7 @@ final class LoopIterations {
     this.tryBody = attempt.tryBody();
     this.definitions = new VariableDefinitions(loop);
     this.counters = assignedVariables(List.of(loop), LoopIterations::isCounterUpdate);
-    // Variables declared in the body are reset in each iteration.
+    // Variables declared in the body (the last child of a loop) are reset in each iteration.
     loop.last().all(AstNode.Kind.LOCAL).forEach(local -> counters.remove(local.text()));
     this.changedByFailure = new HashSet<>(counters);
     // A counter that the try body changes tracks progress, and not failures.
@@ -45,9 +45,10 @@ final class LoopIterations {
 
   /** Returns the names of the variables that matching assignments write to. */
   private static Set<String> assignedVariables(
-      List<AstNode> parts, Predicate<AstNode> isAssignment) {
+      List<AstNode> parts, Predicate<AstNode> isWantedAssignment) {
     return parts.stream()
-        .flatMap(part -> part.all(isAssignment).stream())
+        .flatMap(part -> part.all(isWantedAssignment).stream())
+        // The first child of an assignment or increment is its target.
         .map(node -> node.part(0).text())
         .collect(Collectors.toCollection(HashSet::new));
   }
@@ -92,12 +93,15 @@ final class LoopIterations {
   }
 
   /**
-   * Whether the next attempt has another target: {@code open(port++)}, {@code ask(servers.next())}.
+   * Whether the next attempt has another target: it uses a variable that a failure changes, as in
+   * {@code open(port++)}, takes the next of a series, as in {@code ask(servers.next())}, or indexes
+   * an array by a counter, as in {@code ask(servers[i])}.
    */
   boolean isAnother() {
     return definitions.definitionsBefore(tryBody, attempt.at()).stream()
             .anyMatch(part -> part.mentions(changedByFailure))
         || loop.any(RetryNameClassifier::isNext)
+        // A block with the text "[]" is an array access, and its last child is the index.
         || loop.any(node -> node.is(AstNode.Kind.BLOCK, "[]") && node.last().mentions(counters));
   }
 
@@ -106,6 +110,7 @@ final class LoopIterations {
    * retries++)}.
    */
   boolean isToldCount(AstNode node) {
+    // A delay that grows with the count, or a log line that prints it, does not end the loop.
     return node.is(AstNode.Kind.CALL)
         && !RetryNameClassifier.speaksOfPause(node)
         && !RetryNameClassifier.isLogCall(node)

@@ -41,7 +41,11 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
   private final AstNode loop;
   private final AstNode attempt;
   private final Predicate<AstNode> isPause;
+
+  /** The loop's condition; empty for {@code for (;;)}. */
   private final Optional<AstNode> condition;
+
+  /** Knows the counters and limits of the loop. */
   private final LoopIterations iterations;
 
   RetriedAttempt(AstNode loop, AstNode attempt, Predicate<AstNode> isPause) {
@@ -57,18 +61,23 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
     Optional<AstNode> call =
         attempt.tryBody().stream().flatMap(part -> part.first(this::isWork).stream()).findFirst();
     boolean countsFailures = iterations.countsFailures();
+    // A loop that counts consecutive failures retries even if it also takes new work.
     // Prompting a person again, or moving on to another target, is not a retry.
     if (call.isEmpty()
         || RetryNameClassifier.isOfPeople(loop)
         || (!countsFailures && iterations.isAnother())) {
       return Optional.empty();
     }
+    // The body is the last child of the loop, and each path enters it without flags.
     Set<Integer> paths = new PathAnalysis(this).through(loop.last(), Set.of(0));
+    // BROKEN marks a path that leaves the loop, and OUT one that leaves the method.
     List<Integer> continuingPaths =
         paths.stream().filter(path -> !has(path, PathAnalysis.BROKEN | PathAnalysis.OUT)).toList();
     List<Integer> retryingPaths =
         continuingPaths.stream().filter(path -> has(path, FAILED) && !has(path, ENDED)).toList();
     // A loop that goes on after a success processes a series of items, and does not retry one.
+    // A path that only passed a check such as "if (ok) break;" and did no more work repeats the
+    // same attempt.
     boolean stopsAfterSuccess =
         continuingPaths.stream()
             .filter(path -> has(path, DONE) && !has(path, FAILED))
@@ -80,16 +89,19 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
             .anyMatch(
                 path ->
                     has(path, DONE) && has(path, ENDED | PathAnalysis.BROKEN | PathAnalysis.OUT));
+    // The limit is in the loop's condition, on every retrying path, or in a handler that counts.
     boolean isLimited =
         condition
                 .filter(test -> iterations.isLimit(test) || test.any(RetryNameClassifier::mayLimit))
                 .isPresent()
             || retryingPaths.stream().allMatch(path -> has(path, LIMITED))
             || (countsFailures && iterations.comparesFailures());
+    // A timeout has already waited, so it is a delay in itself.
     boolean isPausing =
         RetryNameClassifier.catchesOnlyTimeouts(attempt)
             || head().anyMatch(isPause)
             || retryingPaths.stream().anyMatch(path -> has(path, PAUSED));
+    // A loop that never stops counts only if it would hammer a peer during an outage.
     boolean spins = !isLimited && !isPausing && isServing();
     return !retryingPaths.isEmpty()
             && ((stopsAfterSuccess && canExitOnSuccess) || countsFailures || spins)
@@ -97,7 +109,11 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
         : Optional.empty();
   }
 
-  /** Whether the loop only repeats one remote exchange for the lifetime of its thread. */
+  /**
+   * Whether the loop only repeats one remote exchange for the lifetime of its thread: its condition
+   * is like {@code true} or {@code running}, it catches connection failures, neither a handler nor
+   * the try body stops it, and all of its work is inside the attempt.
+   */
   private boolean isServing() {
     return condition.stream().allMatch(RetryNameClassifier::isOfLife)
         && RetryNameClassifier.catchesOutages(attempt)
@@ -126,12 +142,14 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
     if (has(flags, PASSED_EXIT) && node.any(this::isWork)) {
       newFlags |= WORKED_AFTER_EXIT;
     }
+    // A callee that receives the failure count may throw when it is too high.
     if (has(flags, FAILED) && node.any(iterations::isToldCount)) {
       newFlags |= LIMITED;
     }
     // Assigning a flag that the loop's condition tests, such as "done = true", can end the loop.
     if (node.is(AstNode.Kind.ASSIGN) && condition.isPresent()) {
       String name = node.parts().get(0).text();
+      // A counter is left out, because a single increment does not end the loop.
       if (condition.get().mentions(name) && !iterations.counts(name)) {
         boolean endsLoop = ends(condition.get(), name, node.parts().get(1).text());
         newFlags = endsLoop ? newFlags | ENDED : newFlags & ~ENDED;
@@ -150,14 +168,16 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
     return switch (value) {
       case "true" -> endsWhenTrue;
       case "false" -> !endsWhenTrue;
+      // A loop such as "while (result == null)" continues.
       case "null" -> false;
       default -> true;
     };
   }
 
+  /** Updates a path that continues past a conditional at which other paths jump away. */
   @Override
-  public int past(int flags, AstNode test) {
-    return flags | PASSED_EXIT | (iterations.isLimit(test) ? LIMITED : 0);
+  public int past(int flags, AstNode exitCondition) {
+    return flags | PASSED_EXIT | (iterations.isLimit(exitCondition) ? LIMITED : 0);
   }
 
   @Override
@@ -165,6 +185,7 @@ final class RetriedAttempt implements PathAnalysis.Transfer {
     return tryStatement.equals(attempt) ? flags | DONE : flags;
   }
 
+  /** Follows only the handlers of the attempt that catch a fault, such as an I/O error. */
   @Override
   public boolean isCaught(AstNode tryStatement, AstNode handler) {
     return tryStatement.equals(attempt)

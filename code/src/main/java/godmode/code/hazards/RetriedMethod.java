@@ -47,6 +47,7 @@ final class RetriedMethod {
         method.body().any(isPause)
             || method.body().any(this::delays)
             || RetryNameClassifier.catchesOnlyTimeouts(attempt);
+    // The first child of the try statement is its body, unless it has resources.
     return attempt
         .part(0)
         .first(node -> RetryNameClassifier.isWork(node, isPause))
@@ -73,6 +74,7 @@ final class RetriedMethod {
         ? argument.mentions(parameter)
         : argument.is(AstNode.Kind.NAME)
             && argument.text().equals(parameter)
+            // A parameter that the method reassigns no longer has the caller's value.
             && new VariableDefinitions(method.body()).of(parameter).isEmpty();
   }
 
@@ -90,6 +92,7 @@ final class RetriedMethod {
    */
   private boolean delays(AstNode call) {
     return call.is(AstNode.Kind.CALL)
+        // Methods such as execute and submit start the task without a delay.
         && !RetryNameClassifier.runsAtOnce(call)
         && call.arguments().stream()
             .anyMatch(
@@ -106,6 +109,10 @@ final class RetriedMethod {
             .anyMatch(ifStatement -> ifStatement.part(0).any(RetriedMethod::isCount));
   }
 
+  /**
+   * Whether a node computes a number or is named like a limit. Words in a string literal do not
+   * count.
+   */
   private static boolean isCount(AstNode node) {
     return ArithmeticExpressions.isArithmetic(node)
         || (!node.is(AstNode.Kind.TEXT) && RetryNameClassifier.isLimit(node.text()));

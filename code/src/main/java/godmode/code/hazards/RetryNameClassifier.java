@@ -14,7 +14,7 @@ final class RetryNameClassifier {
 
   private RetryNameClassifier() {}
 
-  /** Whether a call sleeps or waits. */
+  /** Whether a call sleeps or waits, unlike an accessor such as {@code getPauseTime}. */
   static boolean isPause(AstNode node) {
     return speaksOfPause(node) && !WORDS.matches("accessors", node.text());
   }
@@ -43,6 +43,7 @@ final class RetryNameClassifier {
   static boolean isFault(String type) {
     String name = type.substring(type.lastIndexOf('.') + 1);
     // An immediate retry after a lost race, such as an optimistic lock, is correct.
+    // "harmless" lists exceptions that are not remote faults, such as NumberFormatException.
     return !WORDS.has("harmless", name)
         && !WORDS.hasWord("conflicts", name)
         && (name.endsWith("Exception") || name.endsWith("Error") || name.equals("Throwable"));
@@ -65,6 +66,7 @@ final class RetryNameClassifier {
 
   private static Stream<String> caughtTypes(AstNode attempt) {
     return attempt.parts(AstNode.Kind.CATCH).stream()
+        // A multi-catch has its types separated by bars.
         .flatMap(handler -> Stream.of(handler.type().split("\\|", -1)));
   }
 
@@ -87,11 +89,14 @@ final class RetryNameClassifier {
    * isRunning()}.
    */
   static boolean mayLimit(AstNode node) {
+    // "lives" lists the words for the lifetime of a process or thread, such as "running" or
+    // "closed".
     return node.is(AstNode.Kind.CALL) && !WORDS.hasWord("lives", node.text());
   }
 
   /** Whether a loop reads interactive input, and so prompts a person again. */
   static boolean isOfPeople(AstNode loop) {
+    // "people" lists the methods and types for interactive input, such as readLine and Scanner.
     return loop.any(
         node ->
             WORDS.has("people", node.text())
@@ -100,6 +105,7 @@ final class RetryNameClassifier {
 
   /** Whether a condition holds for the lifetime of a process or thread. */
   static boolean isOfLife(AstNode condition) {
+    // The literal is the one of "while (true)".
     return condition.is(AstNode.Kind.LITERAL)
         || condition.any(node -> WORDS.hasWord("lives", node.text()));
   }

@@ -20,11 +20,19 @@ public final class LibraryNames {
   private static final Map<String, LibraryNames> FILES = new ConcurrentHashMap<>();
 
   private final Map<String, Set<String>> lists = new LinkedHashMap<>();
+
+  /** The same lists as {@link #lists}, with repeated names kept. */
   private final Map<String, List<String>> sequences = new LinkedHashMap<>();
+
   private final Map<String, Map<String, String>> tables = new LinkedHashMap<>();
+
+  /** The lists whose items are mappings, by key. */
   private final Map<String, List<LibraryNames>> groups = new LinkedHashMap<>();
+
+  /** The compiled form of the lists that hold regular expressions, by key. */
   private final Map<String, Pattern> patterns = new ConcurrentHashMap<>();
 
+  /** The same patterns with a cache of their results, by key. */
   private final Map<String, NamePattern> namePatterns = new ConcurrentHashMap<>();
 
   /** Sorts the entries of a YAML mapping by their shape: tables, groups of entries, and lists. */
@@ -65,6 +73,7 @@ public final class LibraryNames {
   public boolean hasWord(String key, String name) {
     int wordStart = 0;
     for (int i = 1; i <= name.length(); i++) {
+      // A word ends at a separator, as in MAX_RETRIES, or before a capital, as in maxRetries.
       boolean isWordEnd =
           i == name.length()
               || !Character.isLetter(name.charAt(i))
@@ -102,13 +111,13 @@ public final class LibraryNames {
   /** Combines a list of regular expressions into one that matches what any of them does. */
   public Pattern pattern(String key) {
     return patterns.computeIfAbsent(
-        key, list -> Pattern.compile("(?:" + String.join(")|(?:", all(list)) + ")"));
+        key, listKey -> Pattern.compile("(?:" + String.join(")|(?:", all(listKey)) + ")"));
   }
 
   /** Whether a name as a whole matches one of a list of regular expressions. */
   public boolean matches(String key, String name) {
     return namePatterns
-        .computeIfAbsent(key, list -> NamePattern.of(pattern(list).pattern()))
+        .computeIfAbsent(key, listKey -> NamePattern.of(pattern(listKey).pattern()))
         .matches(name);
   }
 

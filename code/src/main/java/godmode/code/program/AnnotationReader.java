@@ -17,12 +17,14 @@ record AnnotationReader(StringEvaluator evaluator) {
   AnnotationUse read(AstNode annotation, NameBindings bindings) {
     Map<String, List<StringValue>> values = new LinkedHashMap<>();
     for (AstNode assignment : annotation.parts()) {
+      // Each child of an annotation assigns a value (second child) to an attribute (first child).
       String attribute = assignment.part(0).text();
       AstNode value = assignment.part(1);
       // The plain value of Spring Data Cassandra's @Consistency is an enum constant, too.
       boolean isEnumValued =
           ENUM_ATTRIBUTES.contains(attribute) || annotation.text().equals("Consistency");
       values.put(attribute, isEnumValued ? names(value) : values(value, bindings));
+      // Some attributes, such as the bindings of @RabbitListener, hold further annotations.
       if (ANNOTATION_ATTRIBUTES.contains(attribute)) {
         addNested(attribute, value, bindings, values);
       }
@@ -51,6 +53,7 @@ record AnnotationReader(StringEvaluator evaluator) {
 
   /** The constants of an enum, by their names. */
   private static List<StringValue> names(AstNode value) {
+    // A block is an array of values.
     return value.is(AstNode.Kind.BLOCK)
         ? value.parts().stream().flatMap(item -> names(item).stream()).toList()
         : List.of(new StringValue(value.text(), value.at()));
@@ -62,6 +65,7 @@ record AnnotationReader(StringEvaluator evaluator) {
     }
     return List.of(
         new StringValue(
+            // A class literal such as Sink.class yields the name of its type.
             value.is(AstNode.Kind.CLASS)
                 ? JavaNames.outermost(value.type())
                 : evaluator.of(value, bindings),

@@ -32,6 +32,7 @@ final class ConfigurationPlaceholders {
 
   /** The string that an annotation injects into a field or parameter. */
   static String injected(AstNode use, Function<AstNode, String> evaluate) {
+    // @Value holds the whole placeholder, whereas the others name a key and a default separately.
     if (use.text().equals("Value")) {
       String text =
           JavaNames.annotationValue(use, Set.of("value")).map(evaluate).orElse(StringValue.UNKNOWN);
@@ -57,6 +58,8 @@ final class ConfigurationPlaceholders {
       AstNode call, NameBindings names, Function<AstNode, String> evaluate) {
     AstNode receiver = call.receiver();
     // A system property counts only with a default, because no file shows who sets it.
+    // The other forms are Spring's Environment, System.getenv().getOrDefault(key, default) and
+    // MicroProfile's Config.getValue(key, type).
     boolean isLookup =
         receiver.is(AstNode.Kind.NAME, "System")
             ? call.calls("getenv", 1) || call.calls("getProperty", 2)

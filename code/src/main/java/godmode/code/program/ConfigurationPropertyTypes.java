@@ -20,11 +20,20 @@ import java.util.stream.Stream;
  */
 final class ConfigurationPropertyTypes {
   static final List<String> ANNOTATIONS = List.of("ConfigurationProperties", "ConfigMapping");
+
+  /** How deep nested property types are followed, which ends cycles between types. */
   private static final int DEPTH_MAX = 10;
 
   private final SourceIndex index;
   private final StringEvaluator evaluator;
+
+  /** The files whose types are already in {@link #typesBySimpleName}. */
   private final Set<String> readPaths = new HashSet<>();
+
+  /**
+   * The types read so far. Each is represented by the names in scope inside it, whose {@code owner}
+   * is the type's declaration.
+   */
   private final Map<String, List<NameBindings>> typesBySimpleName = new HashMap<>();
 
   /** The configuration prefixes of each type, by its location. */
@@ -33,6 +42,7 @@ final class ConfigurationPropertyTypes {
   /**
    * A type bound to a configuration prefix.
    *
+   * @param bindings the names in scope inside the type; their {@code owner} is its declaration
    * @param prefix with a dot at its end, if it is not empty
    */
   record Bound(NameBindings bindings, String prefix) {}
@@ -44,6 +54,7 @@ final class ConfigurationPropertyTypes {
    */
   ConfigurationPropertyTypes(SourceIndex index, List<KeywordScanResult> annotatedSources) {
     this.index = index;
+    // No bound types are known yet, so this evaluator resolves only constants.
     this.evaluator = new StringEvaluator(index, Optional.empty());
     // This parses the files in parallel, so that the loop below finds them in the index's cache.
     annotatedSources.parallelStream().forEach(index::types);
@@ -62,6 +73,7 @@ final class ConfigurationPropertyTypes {
     }
   }
 
+  /** Registers and returns the types of a file; none if the file is already registered. */
   private List<NameBindings> add(KeywordScanResult scan) {
     List<NameBindings> types = readPaths.add(scan.file().path()) ? index.types(scan) : List.of();
     types.forEach(
@@ -75,20 +87,20 @@ final class ConfigurationPropertyTypes {
   /**
    * The type of a member, even from a file of the module that does not mention the configuration.
    */
-  private Optional<NameBindings> load(Declaration member, String folder) {
-    if (type(member.type(), folder).isEmpty()) {
+  private Optional<NameBindings> load(Declaration member, String moduleFolder) {
+    if (type(member.type(), moduleFolder).isEmpty()) {
       index.named(JavaNames.simple(member.type())).stream()
-          .filter(scan -> scan.folder().equals(folder))
+          .filter(scan -> scan.folder().equals(moduleFolder))
           .forEach(this::add);
     }
-    return type(member.type(), folder);
+    return type(member.type(), moduleFolder);
   }
 
   /** Finds the type of that name in a module, or else the only one in the repository. */
-  private Optional<NameBindings> type(String name, String folder) {
+  private Optional<NameBindings> type(String name, String moduleFolder) {
     List<NameBindings> sameName = typesBySimpleName.getOrDefault(JavaNames.simple(name), List.of());
     List<NameBindings> inModule =
-        sameName.stream().filter(bindings -> bindings.folder().equals(folder)).toList();
+        sameName.stream().filter(bindings -> bindings.folder().equals(moduleFolder)).toList();
     List<NameBindings> candidates = inModule.isEmpty() ? sameName : inModule;
     return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
   }
@@ -130,6 +142,7 @@ final class ConfigurationPropertyTypes {
         .filter(
             member ->
                 member.is(Kind.METHOD)
+                    // The members of a method are its parameters.
                     ? type.is(Kind.INTERFACE) && member.members().isEmpty()
                     : member.is(Kind.PARAMETER)
                         || (member.is(Kind.FIELD) && !member.has("static")));
@@ -140,13 +153,14 @@ final class ConfigurationPropertyTypes {
   }
 
   private String key(Bound bound, Declaration member) {
+    // Quarkus's @WithName overrides the name of a property.
     return bound.prefix()
         + annotationValue(member, bound.bindings(), Set.of("WithName")).orElse(member.name());
   }
 
   /** A type of a module that is bound to exactly one prefix. */
-  Optional<Bound> bound(String name, String folder) {
-    return type(name, folder)
+  Optional<Bound> bound(String name, String moduleFolder) {
+    return type(name, moduleFolder)
         .flatMap(
             bindings ->
                 Optional.ofNullable(prefixes.get(bindings.owner().at()))
@@ -173,6 +187,7 @@ final class ConfigurationPropertyTypes {
   }
 
   private Optional<String> defaultValue(NameBindings bindings, Declaration member) {
+    // A field has its default as an initializer, and other properties in an annotation.
     return member.is(Kind.FIELD)
         ? evaluator.known(member.body(), bindings)
         : annotationValue(member, bindings, Set.of("DefaultValue", "WithDefault"));

@@ -24,6 +24,7 @@ public final class HttpMappings {
 
   /** Whether an annotation maps a synchronous request of any protocol. */
   public static boolean isAwaited(AnnotationUse use) {
+    // "queries" lists the mapping annotations of GraphQL.
     return isMapping(use) || HTTP.has("queries", use.name());
   }
 

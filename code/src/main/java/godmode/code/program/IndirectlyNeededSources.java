@@ -27,6 +27,7 @@ final class IndirectlyNeededSources {
 
   IndirectlyNeededSources(List<KeywordScanResult> sources) {
     for (KeywordScanResult scan : sources) {
+      // A file that is "telling" has keywords of its own and is parsed in any case.
       if (!scan.isTelling()) {
         String path = scan.file().path();
         unparsedByPath.put(
@@ -46,7 +47,7 @@ final class IndirectlyNeededSources {
     if (type.has("FeignClient")) {
       // The interface that declares a client's requests; often its server implements it too.
       type.supertypes()
-          .forEach(supertype -> requireIf(supertype, type, "interface ", rest -> true));
+          .forEach(supertype -> requireIf(supertype, type, "interface ", textAfterName -> true));
     } else if (type.kind() == Declaration.Kind.CLASS) {
       type.supertypes()
           .forEach(
@@ -56,13 +57,15 @@ final class IndirectlyNeededSources {
                       type,
                       "class ",
                       IndirectlyNeededSources::extendsOrHasAbstractMethods));
+      // A task often only calls an object in one of its fields, which does the work.
       if (type.supertypes().stream().map(JavaNames::bare).anyMatch(TASK_INTERFACES::contains)) {
-        type.fields().forEach(field -> requireIf(field.type(), type, "class ", rest -> true));
+        type.fields()
+            .forEach(field -> requireIf(field.type(), type, "class ", textAfterName -> true));
       }
       type.methods().stream()
           .filter(method -> method.has("Bean"))
           .flatMap(method -> method.body().all(AstNode.Kind.NEW).stream())
-          .forEach(creation -> requireIf(creation.type(), type, "class ", rest -> true));
+          .forEach(creation -> requireIf(creation.type(), type, "class ", textAfterName -> true));
     }
   }
 
@@ -71,11 +74,15 @@ final class IndirectlyNeededSources {
    * and the text after the type's name passes a test.
    */
   private void requireIf(
-      String typeName, JavaType referringType, String keyword, Predicate<String> test) {
+      String typeName,
+      JavaType referringType,
+      String keyword,
+      Predicate<String> acceptsTextAfterName) {
     String name = JavaNames.bare(typeName);
     String imported = referringType.imports().get(name);
     Stream<String> packages =
         Stream.concat(Stream.of(referringType.packageName()), referringType.wildcards().stream());
+    // A type without a single import is in the same package or in one imported with a wildcard.
     for (String qualifiedName :
         imported == null
             ? packages.map(packageName -> packageName + "." + name).toList()
@@ -85,7 +92,7 @@ final class IndirectlyNeededSources {
       int declarationStart = scan == null ? -1 : scan.text().indexOf(keyword + scan.type());
       if (scan != null
           && declarationStart >= 0
-          && test.test(
+          && acceptsTextAfterName.test(
               scan.text().substring(declarationStart + keyword.length() + scan.type().length()))) {
         neededSources.add(scan);
         unparsedByPath.remove(path);

@@ -7,8 +7,9 @@ import java.util.Set;
  * The facts extracted from one source file.
  *
  * @param folder the folder of the module, empty at the root
+ * @param path the path of the file in the repository
  * @param annotations in the order of the file
- * @param invocations in the order of the file
+ * @param invocations the calls of methods and constructors, in the order of the file
  * @param texts the initializers of fields and variables that look like addresses
  * @param types the names of the types that fields, parameters and variables have
  * @param declared the types it declares, inner ones before those around them

@@ -16,12 +16,14 @@ import java.util.stream.Stream;
  * @param name without its package
  * @param packageName empty for none
  * @param outer the name of the enclosing type; empty for none
+ * @param folder the folder of the module that contains its file, empty at the repository root
  * @param imports the full names of single imports, by their last part, and of types that are
  *     written with their packages
  * @param wildcards the packages of which all types are imported
  * @param supertypes what it extends and implements, with type arguments
  * @param values the values of arguments that are durations or queue names, for all types of the
  *     file, by location
+ * @param at where it is declared
  */
 public record JavaType(
     String name,

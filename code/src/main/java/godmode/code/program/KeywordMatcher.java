@@ -95,6 +95,7 @@ final class KeywordMatcher {
     while (start < end && Character.isWhitespace(text.charAt(start))) {
       start++;
     }
+    // Comment lines begin with an asterisk or a slash.
     return quoteIndex >= 0 && text.charAt(start) != '*' && !text.startsWith("/", start);
   }
 

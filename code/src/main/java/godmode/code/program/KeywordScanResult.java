@@ -5,10 +5,11 @@ import godmode.core.evidence.SourceFile;
 /**
  * The result of scanning a source for keywords before parsing.
  *
- * @param folder of its module
+ * @param folder the folder of the file's module
  * @param bound whether it mentions types that are bound to configuration
  * @param connects whether it may connect to something
- * @param isTelling whether it is worth parsing in its own right
+ * @param isTelling whether it is worth parsing in its own right, because it may connect to
+ *     something, retry, or use an API that the rules trace, such as a repository or a lock
  */
 record KeywordScanResult(
     SourceFile file, String folder, boolean bound, boolean connects, boolean isTelling) {

@@ -49,6 +49,11 @@ final class MethodBodyReader {
   final Set<String> types = new TreeSet<>();
 
   private final StringEvaluator evaluator;
+
+  /**
+   * Whether the file mentions clients, listeners or addresses. Only then are its calls and
+   * variables needed to find connections.
+   */
   private final boolean mayConnect;
 
   MethodBodyReader(StringEvaluator evaluator, boolean mayConnect) {
@@ -77,6 +82,8 @@ final class MethodBodyReader {
 
   /** One body, read from its beginning to its end. */
   private final class Body {
+
+    /** The names in scope at the current point, which grow with each declaration. */
     private NameBindings names;
 
     Body(NameBindings names) {
@@ -101,12 +108,14 @@ final class MethodBodyReader {
       }
       List<AstNode> parts = new ArrayList<>(code.parts().size());
       code.parts().forEach(part -> parts.add(read(part)));
+      // A node is copied only if a string in it was resolved.
       return parts.equals(code.parts())
           ? code
           : new AstNode(code.kind(), code.text(), code.type(), parts, code.at());
     }
 
     private AstNode local(AstNode local) {
+      // The last child of a declaration is its initializer.
       AstNode value = local.parts().isEmpty() ? AstNode.none(local.at()) : local.last();
       Declaration variable = NameBindings.local(local.text(), local.type(), value);
       variable(variable, names);
@@ -121,6 +130,7 @@ final class MethodBodyReader {
       // The parameter names are separated by commas; a method's node has them in its type.
       String parameters = function.is(AstNode.Kind.LAMBDA) ? function.text() : function.type();
       for (String name : parameters.split(",", -1)) {
+        // These parameters have no known type or value, but hide outer variables of their names.
         names = names.with(NameBindings.local(name, "", AstNode.none(function.at())));
       }
       AstNode result = readParts(function);
@@ -152,12 +162,14 @@ final class MethodBodyReader {
         call.argument(0).ifPresent(name -> values.put(name.at(), text(name, names)));
       } else if (NAMES.matches(
           "naming-channels", call.is(AstNode.Kind.NEW) ? call.type() : call.text())) {
+        // The name of the call suggests messaging, such as send or subscribe.
         call.arguments().stream().limit(CHANNEL_ARGUMENTS_MAX).forEach(this::recordChannelName);
       }
     }
 
     /** Records the value of a constant or call that names a channel, also inside a list of them. */
     private void recordChannelName(AstNode argument) {
+      // "listing" holds the methods that make a list of their arguments, such as List.of.
       if (argument.calls(NAMES.all("listing"))) {
         argument.arguments().forEach(this::recordChannelName);
       } else if (argument.is(AstNode.Kind.NAME, AstNode.Kind.FIELD)
@@ -187,8 +199,10 @@ final class MethodBodyReader {
         operands.addFirst(leftOperand.last());
       }
       operands.addFirst(leftOperand);
+      // Only an expression with a string literal is known to be a concatenation, and not a sum.
       if (operands.stream().anyMatch(operand -> operand.is(AstNode.Kind.TEXT))) {
         StringValue text = text(expression, names);
+        // The text counts as known if any piece of it could be resolved.
         if (text.isKnown()) {
           operands.removeIf(operand -> operand.is(AstNode.Kind.TEXT, AstNode.Kind.LITERAL));
           List<AstNode> parts = operands.stream().map(this::read).toList();
@@ -203,6 +217,7 @@ final class MethodBodyReader {
   private static boolean isMeasured(String method) {
     String name = method.toLowerCase(Locale.ROOT);
     // "absent" stands for Redis's setIfAbsent, which takes a lock with an expiry.
+    // Methods such as tryLock and setReadTimeout take a duration.
     return name.contains("lock")
         || name.contains("timeout")
         || name.contains("absent")

@@ -39,6 +39,7 @@ record NameBindings(
   /** The bindings inside a type or method, or after a variable. */
   NameBindings with(Declaration inner) {
     NameBindings inside = new NameBindings(file, folder, Optional.of(this), inner);
+    // The members of a method are its parameters. The fields of a type are looked up on demand.
     for (Declaration parameter : inner.isType() ? List.<Declaration>of() : inner.members()) {
       inside = inside.with(parameter);
     }
@@ -61,6 +62,7 @@ record NameBindings(
 
   /** Resolves {@code n} or {@code this.n}. */
   Optional<Declared> find(AstNode variable) {
+    // The name is empty for any other form of expression.
     if (variable.name().isEmpty()) {
       return Optional.empty();
     }
@@ -68,6 +70,7 @@ record NameBindings(
   }
 
   private Optional<Declared> variable(String name) {
+    // A method is not a variable, and an initializer sees only the names declared before it.
     return owner.name().equals(name) && !isMethod()
         ? around.map(before -> new Declared(owner, before))
         : Optional.empty();
@@ -103,6 +106,7 @@ record NameBindings(
   private static int assigned(Declaration declaration, String name) {
     return declaration
             .body()
+            // The first child of an assignment is its target.
             .all(code -> code.is(AstNode.Kind.ASSIGN) && code.part(0).text().equals(name))
             .size()
         + declaration.members().stream().mapToInt(member -> assigned(member, name)).sum();
@@ -117,6 +121,7 @@ record NameBindings(
             member
                 .body()
                 .all(code -> code.is(AstNode.Kind.ASSIGN) && code.assigned().equals(field))) {
+          // The variable needs no type, only the assigned value.
           assignedValues.add(new Declared(local(field, "", assignment.last()), with(member)));
         }
       }

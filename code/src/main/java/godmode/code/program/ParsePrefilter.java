@@ -25,7 +25,10 @@ final class ParsePrefilter {
           .with(AT_END, SCAN.all("connecting-at-end"))
           .with(ANNOTATION, SCAN.all("connecting-annotations"));
 
-  /** A file that takes part in a hazard contains at least one of these. */
+  /**
+   * A file that uses an API whose calls the rules trace, such as a repository, a producer or a
+   * lock, contains at least one of these.
+   */
   static final KeywordMatcher TRACED =
       new KeywordMatcher()
           .with(ANYWHERE, SCAN.all("traced-anywhere"))

@@ -24,7 +24,10 @@ final class SourceIndex {
   private static final Pattern PACKAGE = Pattern.compile("^([a-z_][\\w$]*\\.)+");
 
   private final Map<String, List<KeywordScanResult>> sourcesByTypeName;
+
+  /** The trees of the files that other files take values from; empty for invalid Java. */
   private final Map<String, Optional<JavaFile>> treesByPath = new ConcurrentHashMap<>();
+
   private final Map<String, List<NameBindings>> typesWithConstantsByPath =
       new ConcurrentHashMap<>();
 
@@ -59,12 +62,12 @@ final class SourceIndex {
   }
 
   /** The constants that a bare name can mean: imported as a static member, or inherited. */
-  List<NameBindings.Declared> constants(NameBindings use, String name) {
+  List<NameBindings.Declared> constants(NameBindings useSite, String name) {
     if (!CONSTANT_NAME.matcher(name).matches()) {
       return List.of();
     }
     Stream<String> importedFromTypes =
-        use.file().imports().stream()
+        useSite.file().imports().stream()
             .filter(
                 staticImport ->
                     staticImport.isStatic()
@@ -75,8 +78,8 @@ final class SourceIndex {
                         ? staticImport.name()
                         : staticImport.name().replaceFirst("\\.\\w+$", ""));
     return Stream.concat(
-            importedFromTypes, use.type().owner().supertypes().stream().map(JavaNames::bare))
-        .map(type -> constants(use, type, name))
+            importedFromTypes, useSite.type().owner().supertypes().stream().map(JavaNames::bare))
+        .map(type -> constants(useSite, type, name))
         .filter(candidates -> !candidates.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -88,22 +91,23 @@ final class SourceIndex {
    *
    * @param type as it is written, such as {@code Topics.Orders}
    */
-  List<NameBindings.Declared> constants(NameBindings use, String type, String name) {
+  List<NameBindings.Declared> constants(NameBindings useSite, String type, String name) {
     if (!CONSTANT_NAME.matcher(name).matches()) {
       return List.of();
     }
-    String qualifiedName = qualify(use.file(), type);
+    String qualifiedName = qualify(useSite.file(), type);
     String nameInPackage = PACKAGE.matcher(qualifiedName).replaceFirst("");
     String topLevelType = nameInPackage.split("\\.", -1)[0];
     // A name without a package may refer to a type of the same file, which takes precedence.
     List<NameBindings> types =
         new ArrayList<>(
             qualifiedName.equals(nameInPackage)
-                ? NameBindings.ofTypes(use.file(), use.folder())
+                ? NameBindings.ofTypes(useSite.file(), useSite.folder())
                 : List.of());
     types.removeIf(candidate -> !candidate.owner().name().equals(JavaNames.simple(type)));
     if (types.isEmpty()) {
       named(topLevelType).forEach(scan -> types.addAll(withConstants(scan)));
+      // The candidate must have the type's name and, if the reference names a package, be in it.
       types.removeIf(
           candidate ->
               !candidate.owner().name().equals(JavaNames.simple(type))
@@ -115,7 +119,7 @@ final class SourceIndex {
         types.stream().flatMap(candidate -> candidate.field(name).stream()).toList();
     List<NameBindings.Declared> inSameModule =
         allConstants.stream()
-            .filter(constant -> constant.names().folder().equals(use.folder()))
+            .filter(constant -> constant.names().folder().equals(useSite.folder()))
             .toList();
     return inSameModule.isEmpty() ? allConstants : inSameModule;
   }

@@ -11,10 +11,11 @@ import java.util.function.Consumer;
  * parsed as well.
  */
 public final class SourceLoader {
+
   /**
    * A file of a module.
    *
-   * @param folder of its module
+   * @param folder the folder of the module, empty at the repository root
    */
   public record Candidate(SourceFile file, String folder) {}
 
@@ -31,6 +32,7 @@ public final class SourceLoader {
     List<KeywordScanResult> sources =
         workers.map(files, candidate -> KeywordScanResult.of(candidate.file(), candidate.folder()));
     SourceIndex index = new SourceIndex(sources);
+    // These files mention an annotation such as @ConfigurationProperties.
     List<KeywordScanResult> configurationSources =
         sources.stream().filter(KeywordScanResult::bound).toList();
     StringEvaluator evaluator =
@@ -38,9 +40,12 @@ public final class SourceLoader {
             index, Optional.of(new ConfigurationPropertyTypes(index, configurationSources)));
     List<JavaSource> javaSources = new ArrayList<>();
     IndirectlyNeededSources neededSources = new IndirectlyNeededSources(sources);
+    // The first round parses the files with relevant keywords, and each further round the files
+    // that those need.
     List<KeywordScanResult> toParse =
         sources.stream().filter(KeywordScanResult::isTelling).toList();
     while (!toParse.isEmpty()) {
+      // A result is empty if its file is not valid Java.
       List<Optional<JavaSource>> parsed = workers.map(toParse, scan -> read(scan, evaluator));
       for (int i = 0; i < parsed.size(); i++) {
         if (parsed.get(i).isEmpty()) {
@@ -57,6 +62,7 @@ public final class SourceLoader {
   /** Reads one file whatever its keywords, without the constants of other files. */
   public static Optional<JavaSource> readAlone(Candidate file) {
     KeywordScanResult scan = KeywordScanResult.of(file.file(), file.folder());
+    // Types that are bound to configuration are not resolved either.
     return read(scan, new StringEvaluator(new SourceIndex(List.of(scan)), Optional.empty()));
   }
 
