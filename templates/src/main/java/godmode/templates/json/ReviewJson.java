@@ -45,6 +45,7 @@ public final class ReviewJson {
     return JsonWriter.document(
         json -> {
           fields(json, review, request);
+          // A request is whole if it names no section, which asks for all of them.
           if (request.isWhole() || request.asksFor(ReviewSection.TOPOLOGY)) {
             json.object(
                 "topology", () -> TopologyJson.fields(json, review.system(), review.topology()));
@@ -87,11 +88,13 @@ public final class ReviewJson {
     writeEnvironments(json, review);
     FailuresJson.failures(json, review.failures());
     SystemJson.fields(json, SystemAnalysis.of(review));
+    // Changes are present if the run compares with an earlier revision (--since).
     if (request.changes().isPresent()) {
       FailuresJson.changes(json, request.changes().get().changes());
       SystemJson.changes(json, request.changes().get().system());
     }
-    // A comparison always has these fields, so that an empty list means "none found".
+    // Transitions are what applying a change or a plan does to the running system. A comparison
+    // always has these fields, so that an empty list means "none found".
     if (request.changes().isPresent() || !request.transitions().isEmpty()) {
       TransitionsJson.fields(json, request.transitions());
     }
@@ -188,6 +191,10 @@ public final class ReviewJson {
     return request.gate().isNew(finding) ? "new" : "known";
   }
 
+  /**
+   * Whether the request names no section, which means all, or one that makes design decisions, as
+   * opposed to the topology, the failure analysis and validation.
+   */
   private static boolean asksForDesign(ReportRequest request) {
     return request.isWhole() || request.parts().stream().anyMatch(ReviewSection::isDesigned);
   }
@@ -224,6 +231,7 @@ public final class ReviewJson {
           }
         });
     json.list("grounds", () -> writeSupportingFacts(json, finding.supportingFacts()));
+    // The path is the way through the code or the services that leads to the problem.
     if (!finding.path().isEmpty()) {
       json.list(
           "path",
@@ -303,6 +311,7 @@ public final class ReviewJson {
     json.texts("subjects", decision.subjects());
     json.texts("rules", decision.rules());
     json.texts("items", decision.items().stream().map(ChecklistItem::id).toList());
+    // A gate is a decision that must be made before any other.
     json.flag("required", decision.isGate());
     List<String> choices = legalValues.of(decision);
     if (!choices.isEmpty()) {

@@ -12,7 +12,11 @@ import godmode.templates.failures.SummaryLines;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The last line of a report: the verdict, the findings in numbers, and how the run ends. */
+/**
+ * The last line of a report: the verdict, the findings in numbers, and how the run ends. What the
+ * review <em>established</em> is a tally such as "3 stores checked: 2 survive the loss of a
+ * member".
+ */
 final class VerdictLine {
   private VerdictLine() {}
 
@@ -29,11 +33,13 @@ final class VerdictLine {
             ? List.of()
             : List.of("--failures");
     boolean showsVerdict = SummaryLines.showsVerdict(review, request);
-    boolean hasMore =
+    // --explain gives details on new findings, on parts of the system that no rule could judge, and
+    // on the open design decisions behind a verdict that is shown.
+    boolean hasMoreToExplain =
         !request.gate().newFindings(review.findings()).isEmpty()
             || !review.unchecked().isEmpty()
             || (showsVerdict && !review.open().isEmpty());
-    List<String> explainOption = hasMore ? List.of("--explain") : List.of();
+    List<String> explainOption = hasMoreToExplain ? List.of("--explain") : List.of();
     String exit = request.exit().map(VerdictLine::brief).orElse("");
     if (!showsVerdict) {
       List<String> options =
@@ -47,6 +53,7 @@ final class VerdictLine {
       printEstablished(review, text);
       return;
     }
+    // The tally of stores precedes the verdict only if the failure analysis covered some.
     if (!review.failures().isEmpty()) {
       printLine(
           WrappingTextBuilder.Paint.NONE,
@@ -66,6 +73,8 @@ final class VerdictLine {
   /** Says why a verdict is bad although the run has nothing new to report. */
   private static String cause(Review review, ReportRequest request) {
     int knownCount = request.gate().known(review.findings()).size();
+    // Known findings are those that were there before, as in the baseline. They still count for the
+    // verdict.
     if (review.verdict() == Verdict.NEEDS_REVISION
         && knownCount > 0
         && request.gate().newFindings(review.findings()).isEmpty()) {
@@ -74,7 +83,12 @@ final class VerdictLine {
     return review.verdict() == Verdict.INCOMPLETE ? "because the review is incomplete " : "";
   }
 
-  /** A line that ends with the options that show more. They are not split over two lines. */
+  /**
+   * A line that ends with the options that show more. They are not split over two lines.
+   *
+   * @param paint colors the label
+   * @param options command-line options to suggest, such as {@code --explain}
+   */
   private static void printLine(
       WrappingTextBuilder.Paint paint,
       String label,
@@ -89,19 +103,21 @@ final class VerdictLine {
     out.item(
         paint,
         label,
-        0,
+        /* column= */ 0,
         WrappingTextBuilder.Paint.NONE,
         options.isEmpty() ? text : text + "." + (hintFitsOnLastLine ? " " + optionsHint : ""));
     if (!options.isEmpty() && !hintFitsOnLastLine) {
-      out.paragraph(0, optionsHint);
+      out.paragraph(/* indent= */ 0, optionsHint);
     }
   }
 
   /** After the failure table alone. */
   static void afterFailures(Review review, ReportRequest request, WrappingTextBuilder text) {
+    // With --explain, the tally covers all deployments; otherwise it covers only the main one, if
+    // there is one.
     text.paragraph(
         text.ink()::strong,
-        0,
+        /* indent= */ 0,
         (request.explained()
                 ? SummaryLines.established(review)
                 : SummaryLines.establishedForMain(review))
@@ -117,6 +133,7 @@ final class VerdictLine {
       Review review, ReportedRisks risks, ReportRequest request, WrappingTextBuilder text) {
     String exit = request.exit().map(it -> "; exit code " + it.code() + ": " + it.why()).orElse("");
     text.paragraph(0, "Found: " + counts(review, risks, request) + exit + ".");
+    // A --validate run whose summary omits the verdict ends with the tally instead.
     if (request.asksFor(ReviewSection.VALIDATE) && !SummaryLines.showsVerdict(review, request)) {
       printEstablished(review, text);
     }
@@ -132,6 +149,7 @@ final class VerdictLine {
   }
 
   private static String counts(Review review, ReportedRisks risks, ReportRequest request) {
+    // With a baseline or an earlier revision to compare with, only the new findings are counted.
     boolean hasComparison = request.gate().comparison().isPresent();
     String accepted =
         review.accepted().isEmpty() ? "" : ", " + review.accepted().size() + " accepted";

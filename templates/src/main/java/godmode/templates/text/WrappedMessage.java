@@ -8,7 +8,7 @@ public final class WrappedMessage {
 
   /** A sentence. */
   public static String paragraph(String text, int columns) {
-    return beside("", 0, text, columns);
+    return beside(/* label= */ "", /* column= */ 0, text, columns);
   }
 
   /**

@@ -98,10 +98,12 @@ final class WrappingTextBuilder {
   WrappingTextBuilder item(
       Paint labelPaint, String label, int column, Paint textPaint, String text) {
     String escapedLabel = UntrustedTextEscaper.line(label);
+    // A space separates a label from its text.
     int gap = escapedLabel.isBlank() ? 0 : 1;
     // A label that reaches beyond the column pushes only the first line to the right.
     int firstLineIndent = Math.max(width(escapedLabel) + gap, column);
     String padding = " ".repeat(firstLineIndent - width(escapedLabel));
+    // A blank label is only indentation, and needs no color.
     String prefix = escapedLabel.isBlank() ? escapedLabel : labelPaint.on(escapedLabel);
     for (String line :
         wrap(UntrustedTextEscaper.line(text), columns - firstLineIndent, columns - column)) {

@@ -28,6 +28,7 @@ public final class CheckstyleReport implements ReportWriter {
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
     SortedMap<String, List<Located>> findingsByFile = new TreeMap<>();
     for (Finding finding : request.gate().newFindings(review.findings())) {
+      // The format needs a file and a line, so each finding is reported at one location.
       SourceLocation at = FindingLocation.of(finding, review);
       findingsByFile
           .computeIfAbsent(at.file(), unused -> new ArrayList<>())

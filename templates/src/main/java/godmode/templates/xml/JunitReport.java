@@ -31,6 +31,7 @@ public final class JunitReport implements ReportWriter {
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
     XmlWriter xml = new XmlWriter();
     List<Suite> suites = review.checklist().stream().map(row -> Suite.of(row, review)).toList();
+    // The gate decides which findings are new, which are shown, and which fail the build.
     MergeGate gate = request.gate();
     xml.open(
         "testsuites",
@@ -51,7 +52,12 @@ public final class JunitReport implements ReportWriter {
     return Long.toString(count);
   }
 
-  /** An item of the checklist with what speaks against it. */
+  /**
+   * An item of the checklist with what speaks against it.
+   *
+   * @param row the item and its status
+   * @param accepted the findings that the team has chosen to live with
+   */
   private record Suite(ChecklistRow row, List<Finding> findings, List<AcceptedFinding> accepted) {
     static Suite of(ChecklistRow row, Review review) {
       return new Suite(
@@ -125,6 +131,7 @@ public final class JunitReport implements ReportWriter {
 
   private static void writeFinding(XmlWriter xml, Finding finding, MergeGate gate) {
     if (!gate.blocks(finding)) {
+      // Only findings of preview rules are hidden.
       String why =
           !gate.isNew(finding)
               ? "was there before"
