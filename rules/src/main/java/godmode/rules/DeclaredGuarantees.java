@@ -24,7 +24,10 @@ public final class DeclaredGuarantees {
     return facts.optional(store.fact(Attributes.READS)).filter("latest"::equals).isPresent();
   }
 
-  /** How stale a read may be; empty unless the record allows stale reads. */
+  /**
+   * How stale a read may be: {@code any}, or a bound such as {@code stale-at-most 5s}. Empty unless
+   * the record allows stale reads.
+   */
   public static Optional<String> staleReads(RuleSubject store, ConsultedFacts facts) {
     return facts.optional(store.fact(Attributes.READS)).filter(reads -> !reads.equals("latest"));
   }

@@ -15,6 +15,8 @@ public final class DisposableStores {
 
   /** Lowers a warning about such a store to a remark. */
   public static Severity lower(Severity severity, RuleSubject store, Design design) {
+    // Ephemeral storage shows that the data is not meant to last. The links to a store are the
+    // connections of its clients, so a store without any is unused.
     boolean isDisposable =
         store.fact(Attribute.setting("storage", "type")).value().equals(Optional.of("ephemeral"))
             && !design.environment().isProduction()

@@ -31,6 +31,8 @@ public final class FactOriginChecks {
 
   /** Whether a file or a person sets it, even if the value is unreadable or disputed. */
   public static boolean isSet(Fact<?> fact) {
+    // A fact without a value is absent if nothing mentions it; otherwise it is set, but its value
+    // is unknown.
     return fact.value().isPresent() ? isWritten(fact) : !fact.isAbsent();
   }
 

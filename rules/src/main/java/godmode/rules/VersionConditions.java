@@ -16,6 +16,8 @@ public final class VersionConditions {
    */
   public static boolean isIn(
       VersionRange range, RuleSubject store, ConsultedFacts facts, String assumption) {
+    // The empty text stands in for an unknown version. Like a tag such as "latest", it is no
+    // version number and lies in no range.
     String version = facts.assume(store.fact(Attributes.VERSION), "", assumption);
     return VersionRange.isVersion(version) && range.includes(version);
   }

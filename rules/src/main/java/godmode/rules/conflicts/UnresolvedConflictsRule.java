@@ -44,6 +44,8 @@ public final class UnresolvedConflictsRule implements Rule.OfCluster {
     if (!design.classification().isDistributed()) {
       return notApplicable("%s is not distributed", design.id());
     }
+    // An internal store holds no application data, only a broker's metadata or logs, for example.
+    // It needs no decision about partitions, but is judged if the design record has one.
     // An internal store of another product needs no decision, but is judged if the record has one.
     if (design.internalStoreReason(store).isPresent()
         && store.fact(Attributes.PARTITION).isAbsent()) {
@@ -55,6 +57,7 @@ public final class UnresolvedConflictsRule implements Rule.OfCluster {
       return notApplicable("%s has 1 member, so it cannot be partitioned", store.id());
     }
     PartitionChoice partition = facts.require(store.fact(Attributes.PARTITION));
+    // SERVE means that both sides of a partition accept writes; only then can writes conflict.
     return partition == PartitionChoice.SERVE
         ? judgeStrategy(store, facts.require(store.fact(Attributes.CONFLICTS)))
         : notApplicable(

@@ -33,6 +33,8 @@ final class DistributionApplicability {
 
   /** Returns the outcome "not applicable" if a cluster needs no decision; empty if it needs one. */
   static Optional<RuleOutcome> outside(Cluster cluster, Design design) {
+    // Only stored data can diverge. An internal store, which holds no application data but a
+    // broker's metadata or logs, for example, is exempt as well.
     return cluster.type().keepsState()
         ? outside(design)
             .or(
@@ -68,6 +70,8 @@ final class DistributionApplicability {
     return cluster
         .technology()
         .filter(product -> cluster.type() != ComponentType.BROKER)
+        // The quorum must be one of all members ("members") or of the replicas of each item
+        // ("copies"), not of a separate group of voters such as Redis Sentinels.
         // The quorum must be one of members or of replicas, not of a separate group of voters.
         .filter(product -> product.quorum("members").or(() -> product.quorum("copies")).isPresent())
         .flatMap(Technology::consensus)

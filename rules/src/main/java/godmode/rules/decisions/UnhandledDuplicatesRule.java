@@ -26,6 +26,8 @@ import godmode.core.review.RuleOutcome;
 public final class UnhandledDuplicatesRule implements Rule.OfOperation, RequirementRule {
   @Override
   public RuleOutcome judge(BusinessOperation operation, Design design) {
+    // There is no requirement in two cases: the design record does not mention duplicates, or it
+    // calls them harmless.
     return Requirements.duplicates(design, operation)
         .map(Requirement::outcome)
         .orElseGet(

@@ -38,12 +38,16 @@ public final class UnjustifiedConsensusRule implements Rule.OfDesign {
 
   @Override
   public RuleOutcome judge(Design design) {
+    // A design that is not distributed needs no decision, and "outside" then returns "not
+    // applicable".
     return DistributionApplicability.outside(design)
         .orElseGet(() -> ConsultedFacts.judge(facts -> judge(design, facts)));
   }
 
   private static RuleOutcome judge(Design design, ConsultedFacts facts) {
     List<Cluster> replicatedStores =
+        // A store "may have two sides" in a partition if it keeps state and is not known to have
+        // one member.
         design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
     Optional<Cluster> storeWithConsensus =
         replicatedStores.stream().filter(store -> needsConsensus(store, facts)).findFirst();
@@ -70,6 +74,7 @@ public final class UnjustifiedConsensusRule implements Rule.OfDesign {
   private static boolean needsConsensus(Cluster cluster, ConsultedFacts facts) {
     Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
     return DistributionApplicability.consensus(cluster).isPresent()
+        // A vendor's default does not count as voters; a file or a person must give the number.
         || (FactOriginChecks.isWritten(voters) && facts.consult(voters) > 1)
         || DistributionApplicability.chooses(cluster, PartitionChoice.REFUSE, facts);
   }

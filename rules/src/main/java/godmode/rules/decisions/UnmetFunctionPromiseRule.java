@@ -28,7 +28,9 @@ public final class UnmetFunctionPromiseRule implements Rule.OfFunction, Requirem
     Optional<RuleOutcome> comparisonOutcome =
         new FunctionRequirements(design, function)
             .outcome()
-            .filter(it -> !(it instanceof RuleOutcome.NotApplicable));
+            .filter(outcome -> !(outcome instanceof RuleOutcome.NotApplicable));
+    // If the promise leaves nothing to compare with the deployment, it is enough that there is one.
+    // NONE is the promise of a function about which the design record says nothing.
     return comparisonOutcome.orElseGet(
         () ->
             function.promise().equals(FunctionPromise.NONE)

@@ -35,14 +35,18 @@ public final class UnreconciledDivergenceRule implements Rule.OfDesign {
 
   @Override
   public RuleOutcome judge(Design design) {
+    // A design that is not distributed needs no plan, and "outside" then returns "not applicable".
     return DistributionApplicability.outside(design)
         .orElseGet(() -> ConsultedFacts.judge(facts -> judge(design, facts)));
   }
 
   private static RuleOutcome judge(Design design, ConsultedFacts facts) {
+    // Replicas can diverge only in a store that keeps state and may have several members.
     List<Cluster> stores =
         design.clusters().stream().filter(DistributionApplicability::mayHaveTwoSides).toList();
     for (Cluster store : stores) {
+      // SERVE means that both sides accept writes. PARTITION_AFTER is the user's plan, in free
+      // text, for the time after the partition heals.
       if (DistributionApplicability.chooses(store, PartitionChoice.SERVE, facts)) {
         return judgePlan(store, facts.require(design.fact(Attributes.PARTITION_AFTER)));
       }
@@ -50,12 +54,14 @@ public final class UnreconciledDivergenceRule implements Rule.OfDesign {
     // A store without a decision may yet serve both sides, so the rule is undecided until all have
     // one.
     stores.stream()
+        // An internal store, which holds no application data, needs no decision.
         .filter(store -> design.internalStoreReason(store).isEmpty())
         .forEach(store -> facts.require(store.fact(Attributes.PARTITION)));
     return notApplicable("no store of %s accepts writes on both sides of a partition", design.id());
   }
 
   private static RuleOutcome judgePlan(Cluster store, String reconciliationPlan) {
+    // A placeholder such as "none" or "tbd" is no plan.
     if (!PlaceholderAnswers.isPlaceholder(reconciliationPlan)) {
       return holds("%s", reconciliationPlan);
     }

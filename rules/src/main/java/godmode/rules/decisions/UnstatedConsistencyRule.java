@@ -38,6 +38,8 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
 
   @Override
   public RuleOutcome judge(BusinessOperation operation, Design design) {
+    // A design that is not distributed needs no decision, and "outside" then returns "not
+    // applicable".
     return DistributionApplicability.outside(design)
         .or(() -> withoutChoice(operation, design))
         .orElseGet(() -> ConsultedFacts.judge(facts -> judge(operation, design, facts)));
@@ -46,6 +48,9 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
   private static RuleOutcome judge(
       BusinessOperation operation, Design design, ConsultedFacts facts) {
     ConsistencyLevel level = facts.require(operation.fact(Attributes.CONSISTENCY));
+    // Only linearizability is ruled out by stale reads or by serving both sides of a partition. The
+    // data class, such as "orders", names the data that the operation uses; without it, its stores
+    // are unknown.
     // Only linearizability is ruled out by stale reads or by serving both sides of a partition.
     if (level == ConsistencyLevel.LINEARIZABLE && !operation.dataClass().isEmpty()) {
       for (Cluster store : design.clusters()) {
@@ -55,6 +60,7 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
           if (DeclaredGuarantees.staleReads(store, facts).isPresent()) {
             return unachievable(operation, level, "its reads may be stale", reads);
           }
+          // A store with one member has no second side, whatever the record chooses.
           if (DistributionApplicability.chooses(store, PartitionChoice.SERVE, facts)
               && DistributionApplicability.mayHaveTwoSides(store)) {
             return unachievable(
@@ -99,6 +105,7 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
             .toList();
     boolean hasNoReplicas =
         !stores.isEmpty() && stores.stream().noneMatch(DistributionApplicability::mayHaveTwoSides);
+    // A level that the design record states anyway is still checked.
     return hasNoReplicas && operation.fact(Attributes.CONSISTENCY).isAbsent()
         ? Optional.of(holds("the data of %s has no replicas that could disagree", operation.id()))
         : Optional.empty();

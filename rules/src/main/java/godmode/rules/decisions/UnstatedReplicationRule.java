@@ -35,6 +35,8 @@ public final class UnstatedReplicationRule implements Rule.OfCluster {
 
   @Override
   public RuleOutcome judge(Cluster store, Design design) {
+    // A stateless or internal store, or one in a design that is not distributed, needs no decision;
+    // "outside" then returns "not applicable".
     return DistributionApplicability.outside(store, design)
         .orElseGet(() -> ConsultedFacts.judge(facts -> judge(store, design, facts)));
   }
@@ -51,14 +53,19 @@ public final class UnstatedReplicationRule implements Rule.OfCluster {
       if (protocol.isPresent()) {
         return holds("%s replicates with %s", store.product(), protocol.get());
       }
+      // The family is the way in which the product replicates as deployed, such as primary and
+      // replicas.
       DerivedValue<ReplicationFamily> family =
           FailureModel.of(design, store).replication().family();
       if (family.isKnown()) {
         return holds("the replication of %s is %s", store.id(), facts.require(family));
       }
+      // Nothing determines the style, so this ends the rule as undecided and asks for the missing
+      // facts.
       facts.requireAll(members, style);
     }
     ReplicationStyle declaredStyle = facts.require(style);
+    // A store with one member has returned above, so a single copy contradicts the members.
     return declaredStyle == ReplicationStyle.SINGLE_COPY
         ? singleCopyContradicted(store, facts.require(members))
         : holds("%s", declaredStyle);

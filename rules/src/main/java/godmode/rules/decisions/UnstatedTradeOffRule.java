@@ -39,6 +39,8 @@ public final class UnstatedTradeOffRule implements Rule.OfCluster {
 
   @Override
   public RuleOutcome judge(Cluster store, Design design) {
+    // A stateless or internal store, or one in a design that is not distributed, is exempt from the
+    // decision; "outside" then returns "not applicable".
     return DistributionApplicability.outside(store, design)
         .map(exemption -> contradictionInOptionalAnswers(store, design).orElse(exemption))
         .orElseGet(() -> ConsultedFacts.judge(facts -> judgeDecision(store, design, facts)));
@@ -73,6 +75,7 @@ public final class UnstatedTradeOffRule implements Rule.OfCluster {
     String reads = facts.require(store.fact(Attributes.READS));
     PartitionChoice partition = facts.require(store.fact(Attributes.PARTITION));
     Fact<Integer> members = store.fact(Attributes.MEMBERS);
+    // A vendor's default does not prove the number of members; a file or a person must give it.
     boolean hasSeveralMembers = FactOriginChecks.isWritten(members) && facts.consult(members) > 1;
     if (hasSeveralMembers && partition == PartitionChoice.SINGLE_COPY) {
       return singleCopyContradicted(store, facts.require(members));
@@ -89,6 +92,8 @@ public final class UnstatedTradeOffRule implements Rule.OfCluster {
   }
 
   private static RuleOutcome impossible(Cluster store, ConflictingAnswers conflict) {
+    // The paths are the keys of the answers involved. Two answers exclude each other on any
+    // product, which is an error. A single one only does not fit this store, which is a warning.
     boolean hasTwoConflictingAnswers = conflict.paths().size() > 1;
     String quotedPathPrefix = "'data." + store.dataClass();
     String alternative =

@@ -36,6 +36,8 @@ final class ConsensusClusters {
     return cluster
         .technology()
         .filter(product -> cluster.type() != ComponentType.BROKER)
+        // A quorum of "members" means that all members vote together, and not a separate group such
+        // as Redis Sentinels.
         .filter(product -> product.quorum("members").isPresent())
         .flatMap(Technology::consensus)
         .filter(ConsensusClusters::usesMajority)

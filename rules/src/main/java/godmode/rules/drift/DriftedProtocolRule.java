@@ -52,6 +52,7 @@ public final class DriftedProtocolRule implements Rule.OfDesign {
       return notApplicable("the repository of %s deploys no cluster that votes", design.id());
     }
     Cluster firstCluster = votingClusters.get(0);
+    // This cites the place that shows the product as evidence.
     facts.require(firstCluster.detected().get(Attributes.TECHNOLOGY));
     // The record names one protocol for the whole system, so one matching cluster is enough.
     for (Cluster cluster : votingClusters) {

@@ -50,6 +50,7 @@ public final class DriftedReplicationRule implements Rule.OfCluster {
     if (recorded.equals(deployed)) {
       return holds("%s, as in the design record", deployed);
     }
+    // Asynchronous replication loses more writes in a failover than the recorded synchronous one.
     boolean losesMore = deployed == ReplicationMode.ASYNCHRONOUS;
     Severity outdatedSeverity = DriftComparison.outdated(store, design);
     Fix restoreRecordedMode =
@@ -59,6 +60,8 @@ public final class DriftedReplicationRule implements Rule.OfCluster {
                 "Make the replication of "
                     + store.id()
                     + " asynchronous, if a failover may lose the latest writes.");
+    // Losing more data than the record allows is an error, except in development and on a single
+    // host, where the severity of any difference is only INFO.
     // Losing more data than the record allows is an error, except where a difference is only a
     // remark.
     return violated(

@@ -43,6 +43,8 @@ public final class UnresolvedNameRule implements Rule.OfDesign {
     }
     return ConsultedFacts.judge(
         facts -> {
+          // These are the stores of the design record that match nothing in the repository, joined
+          // by commas.
           String names = facts.require(design.fact(Attributes.UNRESOLVED_NAMES));
           return names.isEmpty()
               ? holds("all stores of the design record were found in the repository")
@@ -88,6 +90,7 @@ public final class UnresolvedNameRule implements Rule.OfDesign {
       row[j] = j;
     }
     for (int i = 1; i <= source.length(); i++) {
+      // The diagonal is the entry of the previous row and the previous column.
       int diagonal = row[0];
       row[0] = i;
       for (int j = 1; j <= target.length(); j++) {

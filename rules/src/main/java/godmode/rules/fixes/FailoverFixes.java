@@ -18,6 +18,8 @@ public final class FailoverFixes {
   /** Makes commits wait for one of two standbys. */
   public static Fix replicateSynchronously(RuleSubject store) {
     String action =
+        // Users of a managed cloud service choose a deployment option and cannot configure the
+        // server.
         store.isManaged()
             ? "Choose a deployment of " + store.id() + " with a synchronous standby."
             : "Let every commit on " + store.id() + " wait for one of two standbys.";
@@ -39,6 +41,7 @@ public final class FailoverFixes {
 
   /** Stops a primary that is isolated. */
   public static Fix fence(RuleSubject store) {
+    // Redis and its fork Valkey have a setting for this, min-replicas-to-write.
     return ProductLookup.runs(store, "redis") || ProductLookup.runs(store, "valkey")
         ? RedisFixes.fence(store)
         : Fix.needsDecision(
@@ -59,6 +62,8 @@ public final class FailoverFixes {
                 + client.source()
                 + "."
             : "Set w=majority in the connection string of " + client.source() + ".";
+    // Kafka has a spare unless a write is known to need several replicas and none is known to
+    // remain beyond those. A MongoDB majority has no spare with an arbiter or with two members.
     // Kafka needs a replica beyond its minimum. A MongoDB majority has no spare with an arbiter or
     // with two members.
     boolean hasSpare =
@@ -66,6 +71,7 @@ public final class FailoverFixes {
             ? !store.replication().copiesNeeded().matches(needed -> needed > 1)
                 || store.replication().spareCopies().matches(spare -> spare > 0)
             : store.subject().fact(Attributes.ARBITERS).isAbsent() && !store.members().is(2);
+    // Without a spare, the edit kind adds a step that tells the user to provide one first.
     Fix fix =
         hasSpare
             ? Fix.of(action)

@@ -26,6 +26,7 @@ public final class KafkaFixes {
    */
   public static Fix lowerMinimum(
       RuleSubject owner, Cluster broker, Fact<Integer> minimum, int newMinimum) {
+    // A message channel is a Kafka topic; any other owner is the broker itself.
     String topicPhrase = owner instanceof MessageChannel ? " on the topic " + owner.id() : "";
     return Fix.of("Set " + minimumKey(minimum) + "=" + newMinimum + topicPhrase + ".")
         .making(EditKind.REQUIRE_FEWER_COPIES, broker, stepValues(owner, broker, newMinimum))
@@ -74,6 +75,7 @@ public final class KafkaFixes {
     Fix fix =
         withReplicas(Fix.of(action), broker)
             .changing(owner.fact(Attributes.REPLICATION_FACTOR), replicas);
+    // The minimum is raised or lowered to 2; if it is 2 already, only the replicas change.
     EditKind kind =
         currentMinimum < 2 ? EditKind.REQUIRE_MORE_COPIES : EditKind.REQUIRE_FEWER_COPIES;
     return currentMinimum == 2

@@ -30,6 +30,8 @@ public final class LimitFixes {
   private static String overflowAdvice(ConnectionBudget budget) {
     return budget.adjustments().stream()
         .flatMap(
+            // A "bound" is the size limit of one pool, and its overflow the setting that lets it
+            // open further connections.
             pool ->
                 pool.bound().overflow().stream()
                     .map(
@@ -49,12 +51,16 @@ public final class LimitFixes {
    */
   public static Fix adjust(List<Adjustment> adjustments) {
     String action = adjustments.stream().map(LimitFixes::sentence).collect(Collectors.joining(" "));
-    return adjustments.stream().anyMatch(it -> isFixed(it.bound()))
+    return adjustments.stream().anyMatch(adjustment -> isFixed(adjustment.bound()))
         ? Fix.needsDecision(action)
         : withChanges(Fix.of(action), adjustments);
   }
 
-  /** Whether a limit has no setting by which it could be changed. */
+  /**
+   * Whether a limit has no setting by which it could be changed, such as a cloud provider's hard
+   * timeout. This holds only for a limit that a detector has reported ({@code OfLimit}); any other
+   * comes from a fact about a component, which a fix can change.
+   */
   private static boolean isFixed(Bound bound) {
     return bound.setting().isEmpty() && bound.source() instanceof Bound.OfLimit;
   }
@@ -65,6 +71,8 @@ public final class LimitFixes {
     if (isFixed(bound)) {
       return "The limit of " + bound.program() + " cannot be changed, so change the other side.";
     }
+    // The owner is the component, and the program the software that enforces the limit, such as
+    // nginx. A grace period belongs to the workload, and not to the platform that enforces it.
     // A grace period belongs to the workload, and not to the platform that enforces it.
     String holder = bound.kind() == Limit.Kind.GRACE_PERIOD ? bound.owner() : bound.program();
     String settingValue = bound.spelled(adjustment.amount());
@@ -80,7 +88,9 @@ public final class LimitFixes {
   private static Fix withChanges(Fix fix, List<Adjustment> adjustments) {
     Optional<Fix> edited = Optional.of(fix);
     for (Adjustment adjustment : adjustments) {
-      edited = edited.flatMap(it -> adjustment.bound().changedBy(it, adjustment.amount()));
+      // The result is empty if no file spells out the old value of this limit.
+      edited =
+          edited.flatMap(fixSoFar -> adjustment.bound().changedBy(fixSoFar, adjustment.amount()));
     }
     return edited.orElse(fix);
   }

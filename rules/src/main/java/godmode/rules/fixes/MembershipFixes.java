@@ -27,6 +27,8 @@ public final class MembershipFixes {
         "Run " + size + " " + noun + "s of " + cluster.id() + ", which tolerate " + failures + ".";
     Fix fix = Fix.of(action).making(EditKind.ADD_VOTERS, cluster);
     Fact<Integer> voters = cluster.fact(Attributes.VOTERS);
+    // The peers are the number of nodes in the configured member list, which must grow with the
+    // members.
     Fact<Integer> peers = cluster.fact(Attributes.PEERS);
     // With a separate group of voters, as Kafka's controllers are, more members are not more
     // voters.

@@ -26,6 +26,10 @@ public final class PlacementFixes {
     return Fix.of(action).making(EditKind.CHANGE_CONTAINER, store.subject());
   }
 
+  /**
+   * Whether it runs on a cloud service for containers, such as ECS or Cloud Run, which has no
+   * Kubernetes settings.
+   */
   static boolean isOnContainerService(RuleSubject store) {
     return store
         .fact(Attributes.ORCHESTRATOR)
@@ -78,6 +82,7 @@ public final class PlacementFixes {
 
   /** Keeps members in three zones. */
   public static Fix spreadOverZones(RuleSubject store) {
+    // The hint does not apply where a cloud provider runs the store or its containers.
     String kubernetesHint =
         store.isManaged() || isOnContainerService(store)
             ? "."

@@ -18,6 +18,8 @@ public final class SettingKeys {
             () ->
                 ProductLookup.of(store).stream()
                     .flatMap(product -> product.settings().stream())
+                    // The mappings of a product's setting are keyed by the attributes that it
+                    // determines.
                     .filter(documented -> documented.mappings().containsKey(name))
                     .map(DocumentedSetting::key)
                     .findFirst())

@@ -25,6 +25,7 @@ public final class StorageFixes {
   /** Mounts a volume where there is none. It starts empty. */
   public static Fix addVolume(StoreAnalysis store) {
     RuleSubject subject = store.subject();
+    // A store on a single host runs under Docker Compose or the like, and not under Kubernetes.
     boolean runsOnDocker =
         store.isOnOneHost()
             || subject
@@ -70,6 +71,7 @@ public final class StorageFixes {
       case "foundationdb" ->
           Fix.of("Set redundancy_mode to double or triple.").making(EditKind.ADD_COPIES, store);
       default ->
+          // A cloud provider offers replicas per shard, and no server setting for them.
           (store.isManaged()
                   ? Fix.of("Give each shard of " + store.id() + " a replica.")
                   : addCopies(store, product, newFactor))

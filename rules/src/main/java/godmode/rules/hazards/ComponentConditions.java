@@ -1,3 +1,11 @@
+/**
+ * Evaluates those conditions of a catalog hazard (a known harmful configuration of a product) that
+ * are about the facts of a component: its size, version, storage and use.
+ *
+ * @param settings the component's values from its files, or else the defaults of its version
+ * @param neighbors evaluates what depends on other components, such as its clients
+ * @param evidence collects the facts that were used or are missing, for the finding
+ */
 package godmode.rules.hazards;
 
 import godmode.core.catalog.HazardCondition;
@@ -19,6 +27,7 @@ record ComponentConditions(
 
   ThreeValuedTruth evaluate(HazardCondition condition) {
     String name = condition.subject();
+    // "used-as" asks for what purpose clients use the store, such as Redis as a queue.
     if (name.equals("used-as")) {
       return ThreeValuedTruth.of(neighbors.isUsedAs(condition));
     }
@@ -40,7 +49,10 @@ record ComponentConditions(
     ThreeValuedTruth truth =
         name.equals("version")
             ? ValueComparison.inRange(value.get(), condition.operand())
-            : ValueComparison.compare(value.get(), condition.operator(), condition.operands(), "");
+            : ValueComparison.compare(
+                value.get(), condition.operator(), condition.operands(), /* unit= */ "");
+    // A value such as the version "latest" cannot be compared. That is recorded as speculative,
+    // because nothing in the repository suggests that the hazard applies.
     return truth == ThreeValuedTruth.UNKNOWN
         ? evidence.speculative(settings.missing(name, value.get() + " cannot be compared"))
         : truth;
