@@ -34,6 +34,7 @@ final class Views {
             .withGate(check.gate())
             .withChanges(check.changes())
             .withTransitions(check.transitions())
+            // Each open decision is listed with the values that may be given as its answer.
             .with(
                 decision ->
                     AllowedAnswers.choices(decision.attribute()).stream()

@@ -32,6 +32,7 @@ public final class ChangedLines {
    *
    * @param first the first line, counted from 1
    * @param last the last line, inclusive
+   * @param deletion whether lines were only removed here, and none were added
    */
   private record Hunk(String file, int first, int last, boolean deletion) {
     static Hunk of(String file, Edit edit) {
@@ -67,6 +68,8 @@ public final class ChangedLines {
     before.files().forEach(file -> unmatchedOldFiles.put(file.path(), file));
     for (SourceFile file : after.files()) {
       SourceFile oldFile = unmatchedOldFiles.remove(file.path());
+      // A file has changed if it is new or its content differs. Binary files are not compared,
+      // because no review reads them.
       if (oldFile == null
           || !(oldFile.equals(file)
               || FileTypes.isBinary(file.path())
@@ -88,6 +91,8 @@ public final class ChangedLines {
     return hunks(place.file()).stream()
         .anyMatch(
             hunk ->
+                // A deletion is recorded on the line above it, so the line below it needs its own
+                // check.
                 hunk.contains(place.line()) || (hunk.deletion && hunk.contains(place.line() - 1)));
   }
 
@@ -123,6 +128,8 @@ public final class ChangedLines {
         .forEach(at -> byLine.putIfAbsent(at.toString(), at));
     List<SourceLocation> places = List.copyOf(byLine.values());
     SourceLocation first = places.get(0);
+    // The order stays if the first line has changed, or if its file was deleted and so has no
+    // changed line to offer.
     return touches(first) || after.file(first.file()).isEmpty()
         ? places
         : changedFirst(places, List.of());

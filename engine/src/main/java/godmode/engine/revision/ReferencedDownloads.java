@@ -25,15 +25,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The charts and modules that the work tree and an earlier revision refer to. They are found by the
- * readers of a review, so they are exactly those that a review looks up.
+ * The Helm charts and Terraform modules that the work tree and an earlier revision refer to; each
+ * is an {@link Item}. They are found by the readers of a review, so they are exactly those that a
+ * review looks up.
  */
 public final class ReferencedDownloads implements AutoCloseable {
   private final Revision workTree;
   private final Optional<Revision> earlier;
+
+  /** The temporary copy of the earlier revision, which is deleted on closing. */
   private final Optional<RevisionCheckout> checkout;
+
   private final ParseCache parseCache = new ParseCache();
 
+  /**
+   * One version of the repository.
+   *
+   * @param root the first reviewed directory, which holds the configuration and the lock file
+   * @param files the files of the repository, together with the charts and modules that were
+   *     downloaded for it
+   * @param config the configuration of godmode, which says which files to ignore
+   */
   private record Revision(Path root, SnapshotWithDownloads files, Config config) {
     static Revision of(SessionRequest request) throws IOException {
       Path root = SnapshotFactory.roots(request.roots()).get(0);
@@ -58,6 +70,7 @@ public final class ReferencedDownloads implements AutoCloseable {
   /**
    * Lists the files of a request.
    *
+   * @param since the name of the earlier Git revision, if one is compared
    * @throws UserError if a path, the revision, a configuration or a lock file cannot be used
    */
   public static ReferencedDownloads of(SessionRequest request, Optional<String> since)

@@ -56,10 +56,17 @@ public final class RevisionCheckout implements AutoCloseable {
 
   private final String revisionName;
   private final Path temporaryFolder;
+
+  /** The copies of the reviewed directories and files, in the temporary folder. */
   private final List<Path> roots = new ArrayList<>();
+
+  /** The copies of the Helm values files that the user named. */
   private final List<Path> valuesFiles = new ArrayList<>();
+
   private final Set<Path> createdFolders = new HashSet<>();
   private final Map<Path, String> linkTargetsByPath = new LinkedHashMap<>();
+
+  /** The current files; present only if files that are equal in both revisions need no copy. */
   private final Optional<RepositorySnapshot> workTree;
 
   /** The paths that were not copied, because the work tree has them; empty if all were copied. */
@@ -90,6 +97,7 @@ public final class RevisionCheckout implements AutoCloseable {
   public static RevisionCheckout ofDifferences(SessionInput current, String revisionName)
       throws IOException {
     SessionRequest request = current.request();
+    // The comparison with the work tree handles one directory, and no values files beside it.
     boolean isOneDirectory =
         request.roots().size() == 1
             && SnapshotFactory.isWholeDirectories(request.roots())
@@ -131,6 +139,7 @@ public final class RevisionCheckout implements AutoCloseable {
 
   /** The request with the copies in place of its input. */
   public SessionRequest applyTo(SessionRequest request) {
+    // The copies need no standard input, because piped input cannot be compared.
     return request.at(roots).reading(Optional.empty(), valuesFiles);
   }
 
@@ -163,6 +172,8 @@ public final class RevisionCheckout implements AutoCloseable {
               + " is not in a Git repository; use --baseline instead");
     }
     // A partial copy needs no installed modules, because it uses those of the work tree.
+    // A partial copy needs no installed Terraform modules, because it uses those of the work tree.
+    // In a full copy, any folder may be a stack that has some.
     if (Files.isDirectory(root) && unchangedPaths.isEmpty()) {
       for (Path copied : List.copyOf(createdFolders)) {
         if (copied.startsWith(target)) {
@@ -202,6 +213,7 @@ public final class RevisionCheckout implements AutoCloseable {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
               throws IOException {
+            // Reviews skip links, oversized files and unreadable files, so these need no copy.
             if (attributes.isRegularFile()
                 && attributes.size() <= FILE_BYTES_MAX
                 && Files.isReadable(file)) {
@@ -306,6 +318,8 @@ public final class RevisionCheckout implements AutoCloseable {
               + "it is a shallow clone: fetch the history (fetch-depth: 0, or git fetch"
               + " --unshallow)");
     }
+    // Only a plain branch name, unlike an expression such as HEAD~3, can be looked up on the
+    // remote.
     boolean existsOnOrigin =
         revisionName.matches("[\\w./-]+")
             && repository.resolve("refs/remotes/origin/" + revisionName) != null;
@@ -338,6 +352,7 @@ public final class RevisionCheckout implements AutoCloseable {
             isDirectory
                 ? path.substring(pathInRepository.isEmpty() ? 0 : pathInRepository.length() + 1)
                 : "";
+        // A crafted Git tree can have entries such as "..", which would lead out of the copy.
         if (!isDirectory || staysInDirectory(relative)) {
           entries.add(new Entry(relative, files.getFileMode(0), files.getObjectId(0)));
         }
@@ -348,6 +363,7 @@ public final class RevisionCheckout implements AutoCloseable {
 
   private void write(Repository repository, Entry entry, Path target) throws IOException {
     Path place = target.resolve(entry.path()).normalize();
+    // Nothing may be written outside the copy, whatever path the Git tree gives.
     if (!place.startsWith(target)) {
       return;
     }
@@ -373,6 +389,7 @@ public final class RevisionCheckout implements AutoCloseable {
   private void createLinks() throws IOException {
     for (Map.Entry<Path, String> link : linkTargetsByPath.entrySet()) {
       Files.createDirectories(link.getKey().getParent());
+      // A values file that was copied from the work tree may already occupy the path.
       if (!Files.exists(link.getKey())) {
         Files.createSymbolicLink(link.getKey(), Path.of(link.getValue()));
       }

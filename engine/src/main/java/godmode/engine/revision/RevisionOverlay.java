@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 
 /** An earlier revision, made of its files that differ and the unchanged files of the work tree. */
 public final class RevisionOverlay implements RepositorySnapshot {
+
+  /** The files of the earlier revision that the work tree lacks or has with other content. */
   private final RepositorySnapshot differing;
+
   private final RepositorySnapshot workTree;
   private final NavigableSet<String> unchanged;
   private final List<SourceFile> files;
@@ -52,6 +55,8 @@ public final class RevisionOverlay implements RepositorySnapshot {
 
   @Override
   public Optional<SourceFile> file(String path) {
+    // The second check normalizes the path, and also finds files behind an unchanged link to a
+    // folder.
     boolean isInWorkTree =
         unchanged.contains(path)
             || RepositoryPath.resolve("", path).filter(this::isUnchanged).isPresent();
@@ -69,6 +74,8 @@ public final class RevisionOverlay implements RepositorySnapshot {
     return Stream.concat(
             differing.skipped().stream(),
             workTree.skipped().stream()
+                // A skipped folder belongs to the earlier revision, too, if it holds an unchanged
+                // file.
                 .filter(it -> isUnchanged(it.path()) || holdsUnchanged(it.path())))
         .sorted(Comparator.comparing(SkippedFile::path))
         .toList();

@@ -31,7 +31,10 @@ final class WorkTreeComparison {
   private final Map<String, SourceFile> workTreeFilesByPath = new HashMap<>();
   private final NavigableSet<String> unchanged = new TreeSet<>();
   private final Set<String> differing = new HashSet<>();
+
+  /** The paths of the revision's symbolic links, all of which are unchanged. */
   private final Set<String> links = new HashSet<>();
+
   private final MessageDigest sha1;
 
   /** A file or a symbolic link of the revision, with its path below the reviewed directory. */
@@ -64,6 +67,8 @@ final class WorkTreeComparison {
     WorkTreeComparison comparison = new WorkTreeComparison(root, workTree, repository);
     for (Entry entry : revision) {
       boolean isSame = comparison.isSame(entry);
+      // A changed link can expose other files. So can a change in a folder such as "build" or
+      // ".terraform", where the files around it decide whether the folder is read.
       if (!isSame && (entry.isLink() || IgnoredFolders.dependsOnNeighbors(entry.path()))) {
         return Optional.empty();
       }
@@ -123,6 +128,7 @@ final class WorkTreeComparison {
     Set<String> affectedPaths = new HashSet<>();
     differing.forEach(path -> affectedPaths.addAll(RepositoryPath.ancestors(path)));
     workTreeFilesByPath.keySet().stream()
+        // A file is new or edited unless it is unchanged itself or lies behind an unchanged link.
         .filter(path -> RepositoryPath.ancestors(path).stream().noneMatch(unchanged::contains))
         .forEach(added -> affectedPaths.addAll(RepositoryPath.ancestors(added)));
     return links.stream().anyMatch(link -> leadsTo(link, affectedPaths));
@@ -138,6 +144,7 @@ final class WorkTreeComparison {
         // It leaves the directory, or names it by an absolute path, which the copy does not have.
         return Files.exists(onDisk) && onDisk.toRealPath().startsWith(root);
       }
+      // A dangling link counts as direct, because it reaches nothing beyond its written target.
       boolean isDirect =
           !Files.exists(onDisk) || onDisk.toRealPath().equals(root.resolve(target.get()));
       // A link that passes through further links may reach any difference.

@@ -19,9 +19,12 @@ import java.util.stream.Stream;
 /**
  * A Kubernetes object, a template of one, or the values of a chart, as it is written.
  *
+ * @param file the path of the file in the repository
  * @param chart the folder of the innermost chart that holds the file
+ * @param isTemplate whether the file is among a chart's templates, or has the extension of one
  * @param kind in lower case; empty for values and for named templates
  * @param name empty if it has none, or if a template computes it
+ * @param settings the leaves of the YAML tree, each with its keys and its value
  */
 record Document(
     String file,
@@ -48,6 +51,7 @@ record Document(
    * and the result is empty if the file cannot be parsed.
    */
   static Optional<List<Document>> in(RepositorySnapshot snapshot, String path) {
+    // Files that are never deployed, such as test data, protect no workload.
     Optional<SourceFile> file = snapshot.file(path).filter(DeployablePathFilter::isDeployed);
     if (file.isEmpty()
         || !(FileTypes.isYaml(path) || path.matches(".*\\.(tpl|gotmpl|ya?ml\\.j2)"))) {
@@ -59,12 +63,14 @@ record Document(
     boolean isTemplate = isInTemplates || !FileTypes.isYaml(path);
     Optional<List<List<Setting>>> documents =
         isTemplate
-            ? file.get().text().map(text -> TemplateOutline.of(text, 1))
+            ? file.get().text().map(text -> TemplateOutline.of(text, /* firstLine= */ 1))
             : parsed(file.get());
     return documents.map(
         settingsByDocument ->
             settingsByDocument.stream()
                 .map(settings -> of(path, chart, isTemplate, settings))
+                // Only Kubernetes objects, the files of a chart, and files whose path suggests
+                // values describe pods.
                 .filter(
                     document ->
                         !document.kind.isEmpty()
@@ -118,8 +124,9 @@ record Document(
   private static Optional<List<List<Setting>>> parsed(SourceFile file) {
     YamlFile yaml = YamlReader.probe(file);
     if (!yaml.problems().isEmpty()) {
+      // Template syntax is not valid YAML, so such a file is read line by line instead.
       return yaml.templated()
-          ? file.text().map(text -> TemplateOutline.of(text, 1))
+          ? file.text().map(text -> TemplateOutline.of(text, /* firstLine= */ 1))
           : Optional.empty();
     }
     List<List<Setting>> documents = new ArrayList<>();
@@ -157,6 +164,7 @@ record Document(
           .flatMap(List::stream)
           .forEach(it -> settings.add(new Setting(concat(path, it.path()), it.value(), it.line())));
     } else {
+      // YAML has several spellings for booleans, which all become "true" or "false".
       settings.add(new Setting(path, node.flag().map(String::valueOf).orElse(text), line));
     }
   }
@@ -167,6 +175,7 @@ record Document(
 
   /** Whether it gives values to a chart, whose defaults apply to what it leaves out. */
   boolean isValues() {
+    // A document without a kind is a values file, unless it is a named template of a chart.
     return KINDS_WITH_VALUES.contains(kind)
         || (kind.isEmpty() && !(isTemplate && chart.isPresent()));
   }

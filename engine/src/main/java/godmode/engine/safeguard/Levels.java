@@ -84,6 +84,7 @@ final class Levels {
         settings.stream().filter(it -> it.key().endsWith("topologykey")).toList();
     first(topologyKeys, it -> it.value().contains("zone"), ON)
         .or(() -> first(topologyKeys, Setting::isComputed, UNCLEAR))
+        // Any other topology key, such as the host name, does not spread pods over zones.
         .or(() -> first(topologyKeys, it -> true, OFF))
         .ifPresent(it -> levels.put(ZONES, it));
     return levels;
@@ -92,6 +93,7 @@ final class Levels {
   private static int spreadRank(Setting setting) {
     String path = setting.dotted();
     String value = setting.value();
+    // In this class, the empty alternative of a pattern matches a key without a value.
     if (value.matches("|false|none")) {
       return OFF;
     }
@@ -111,6 +113,7 @@ final class Levels {
     }
     // Several charts name the key although they spread nothing by default.
     boolean isTuning = path.equals("podantiaffinitytopologykey");
+    // What remains counts only if its key asks for anti-affinity or a spread constraint.
     return !isTuning && (path.contains("anti") || path.contains("spread")) ? ON : OFF;
   }
 
@@ -129,21 +132,30 @@ final class Levels {
         return Map.of(WHOLE, new Level(UNCLEAR, limit));
       }
       if (isMaximum || limit.key().equals("minavailable")) {
+        // A lower maxUnavailable and a higher minAvailable are safer.
         putLimit(levels, limit, isMaximum ? -1 : 1);
       }
     }
     return levels;
   }
 
+  /**
+   * Rates the update strategy. Recreate is the safeguard, because it stops the old pod before the
+   * new one starts.
+   *
+   * @param isValues whether the settings are a chart's values rather than a Kubernetes object
+   */
   static Map<String, Level> update(List<Setting> settings, boolean isValues) {
     Map<String, Level> levels = new LinkedHashMap<>();
-    // In an object, updateStrategy belongs to a StatefulSet, whose pods never overlap.
+    // A template that computes the strategy offers the safeguard; computed values may be anything.
     int rankIfComputed = isValues ? UNCLEAR : OFFERED;
     strongest(
             settings.stream()
                 .filter(it -> it.value().matches("recreate|rollingupdate") || it.isComputed())
                 // Keys below rollingUpdate tune the strategy, and do not choose it.
                 .filter(it -> !it.dotted().contains("rollingupdate"))
+                // In an object, a computed updateStrategy belongs to a StatefulSet, whose pods
+                // never overlap. Only the "strategy" of a Deployment can become Recreate.
                 .filter(it -> isValues || !it.isComputed() || it.dotted().startsWith("strategy"))
                 .toList(),
             it -> it.isComputed() ? rankIfComputed : it.value().equals("recreate") ? ON : OFF)
@@ -151,7 +163,7 @@ final class Levels {
     // Stopping none and stopping one are both one at a time.
     settings.stream()
         .filter(it -> it.key().matches("(max)?unavailable") && !it.value().matches("0%?"))
-        .forEach(limit -> putLimit(levels, limit, -1));
+        .forEach(limit -> putLimit(levels, limit, /* sign= */ -1));
     return levels;
   }
 
@@ -181,6 +193,8 @@ final class Levels {
     // The prefix covers both "persistence" and "persistentVolume".
     Optional<Level> disabled =
         switchedOff(settings.stream().filter(it -> it.dotted().startsWith("persisten")).toList());
+    // A switch that turns persistence off overrides everything. Otherwise one persistent volume
+    // suffices, and an unclear one prevents the verdict that there is none.
     Optional<Level> overallLevel =
         disabled
             .or(() -> strongestLevel.filter(it -> it.rank() > OFF))
@@ -211,6 +225,7 @@ final class Levels {
     Predicate<Setting> isSwitch =
         it -> it.path().size() == 1 || (it.path().size() <= 3 && it.key().equals("enabled"));
     Predicate<Setting> isType = it -> it.key().equals("type");
+    // A false switch below emptyDir turns off the temporary volume, not the persistent one.
     return first(
             nonEmptySettings,
             setting ->
@@ -221,12 +236,14 @@ final class Levels {
                         && setting.value().matches("emptydir|ephemeral|memory"))
                     || setting.dotted().contains(".ephemeral."),
             OFF)
+        // A mounted ConfigMap or Secret stores no data.
         .or(
             () ->
                 first(
                     nonEmptySettings,
                     it -> isType.test(it) && it.value().matches("configmap|secret"),
                     OFF))
+        // A true switch means a claim only below keys that ask for persistence.
         .or(
             () ->
                 first(
@@ -239,7 +256,10 @@ final class Levels {
                                 && setting.value().equals("true")
                                 && setting.dotted().matches("(persisten|datastorage).*")),
                     ON))
+        // Values may give a size while the chart's own switch is off; an object with a size has a
+        // claim.
         .or(() -> first(nonEmptySettings, Levels::isSized, isValues ? OFFERED : ON))
+        // A switch that the values compute may be on or off.
         .or(
             () ->
                 first(
@@ -266,6 +286,7 @@ final class Levels {
   static Map<String, Level> number(List<Setting> settings) {
     return asWhole(
         strongest(
+            // Only the safeguard's own key holds the number; keys below it mean something else.
             settings.stream().filter(it -> it.path().size() == 1).toList(),
             it -> it.number().orElse(UNCLEAR)));
   }

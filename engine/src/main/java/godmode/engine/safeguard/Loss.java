@@ -101,6 +101,8 @@ record Loss(
     if (now.filter(it -> it.setting().path().get(0).equals(key)).isPresent()) {
       return " (" + key + " was changed)";
     }
+    // Where values for a chart omit a key, the chart's default applies. The chart's own files have
+    // no such fallback.
     boolean usesChartDefault = now.isEmpty() && document().isValues() && !document().isShipped();
     return " ("
         + key

@@ -54,7 +54,8 @@ final class ModelledWorkloads {
 
     /** Whether it is known to have at most one instance after the change. */
     boolean runsOnce() {
-      // An unknown number counts as several.
+      // MEMBERS is the number of instances. An unknown number counts as several.
+
       return after.flatMap(it -> it.fact(Attributes.MEMBERS).value()).orElse(2) <= 1;
     }
 
@@ -69,6 +70,7 @@ final class ModelledWorkloads {
           .equals(before.fact(Attributes.MEMBERS).value());
     }
 
+    /** Whether the failure model compares this attribute of the workload between the revisions. */
     boolean isCompared(Attribute<?> attribute) {
       return !COMPARED_ONLY_FOR_STORES.contains(attribute) || FailureModel.holdsState(before);
     }
@@ -81,6 +83,7 @@ final class ModelledWorkloads {
       RuleSubject current = after.get();
       List<Attribute<?>> attributes =
           safeguard.attributes().stream().filter(this::isCompared).toList();
+      // No attribute may have changed, and at least one must have a value that gives protection.
       return attributes.stream()
               .allMatch(it -> before.fact(it).value().equals(current.fact(it).value()))
           && attributes.stream().anyMatch(it -> protects(current.fact(it)));
@@ -144,6 +147,7 @@ final class ModelledWorkloads {
             .filter(fact -> workload.isCompared(fact.attribute()))
             .flatMap(fact -> fact.origins().stream())
             .flatMap(origin -> origin.place().stream())
+            // A line of a template also counts for the line of the values file that it prints.
             .flatMap(place -> Stream.of(place, place.cited()))
             .filter(at -> files.contains(at.file()))
             .forEach(this::addSighting);

@@ -57,7 +57,7 @@ record PodGroup(
           "(?i)[-_.]?\\b(stateful-?set|sts|deployment|pdb|pod-?disruption-?budget|service|svc"
               + "|headless|values|helm-?release|templates|app)\\b|\\[\\d*]");
 
-  /** The groups of a document that have a safeguard, by their keys. */
+  /** The groups of a document, by their keys. */
   static Map<List<String>, PodGroup> in(Document document) {
     Map<List<String>, Map<Safeguard, List<Setting>>> safeguardSettingsByGroup =
         new LinkedHashMap<>();
@@ -79,6 +79,7 @@ record PodGroup(
               .computeIfAbsent(safeguard.get(), k -> new ArrayList<>())
               .add(setting.from(depth));
         }
+        // The keys below a safeguard or below an unrelated key start no further group.
         if (safeguard.isPresent() || UNRELATED_KEY.matcher(key).matches()) {
           break;
         }
@@ -144,6 +145,7 @@ record PodGroup(
 
   /** Whether its own key {@code enabled} is false. */
   boolean isSwitchedOff() {
+    // The top level of a document has no key of its own that could be switched off.
     return !keys.isEmpty()
         && settings.stream()
             .anyMatch(
@@ -182,6 +184,7 @@ record PodGroup(
               .flatMap(chart -> chart.text("name").stream())
               .findFirst()
               .orElse(RepositoryPath.name(folder)));
+      // The values of a chart need no file name, because the chart's name identifies them.
       // The values of a chart need no file name, because the chart's name identifies them.
       if (!document.isValues() || document.chart().isEmpty()) {
         String relativePath = document.file().substring(folder.length());
