@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 /**
  * Evaluates string expressions; see {@link StringValue}.
  *
- * @param bound empty while the configuration-bound types are still being collected
+ * @param index finds the constants that other files declare
+ * @param bound the types that a framework fills from configuration, as with
+ *     {@code @ConfigurationProperties}; empty while they are still being collected
  */
 record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> bound) {
   private static final int DEPTH_MAX = 20;
@@ -70,8 +72,11 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
   /** Whether something else is assigned to a variable after it was declared. */
   private static boolean mayChange(NameBindings.Declared declared) {
     Declaration variable = declared.variable();
+    // The method's callers supply a parameter, so assignments are not counted for it.
     return !variable.is(Declaration.Kind.PARAMETER)
         && !variable.has("final")
+        // A field with @Value or the like stands for its injected setting, whatever is assigned to
+        // it.
         && variable.annotation(ConfigurationPlaceholders.ANNOTATIONS).isEmpty()
         // A variable without an initializer gets its value from one assignment.
         && declared.names().assigned(variable.name()) > (variable.hasBody() ? 0 : 1);
@@ -161,6 +166,8 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
       return ConfigurationPlaceholders.injected(
           injected.get(), value -> of(value, names, budget.deeper()));
     }
+    // Only fields and record components can be bound to configuration; a parameter of a method has
+    // no type as its owner.
     boolean isMember = names.owner().isType() && !variable.is(Declaration.Kind.LOCAL);
     Optional<String> placeholder =
         isMember && bound.isPresent()
@@ -172,7 +179,8 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
     if (placeholder.isPresent()) {
       return placeholder.get();
     }
-    // A field without an initializer gets its value from the constructor.
+
+    // A field without an initializer gets its value from the constructor, which given() looks up.
     return variable.hasBody() || !variable.is(Declaration.Kind.FIELD)
         ? of(variable.body(), names, budget.deeper())
         : names
@@ -204,6 +212,7 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
       return Optional.empty();
     }
     AstNode receiver = read.part(0);
+    // A receiver without a name is not a variable but another access, such as props.getStock().
     return receiver.name().isEmpty()
         ? holder(types, receiver, names).flatMap(outer -> types.inside(outer, property(receiver)))
         : names
@@ -223,15 +232,20 @@ record StringEvaluator(SourceIndex index, Optional<ConfigurationPropertyTypes> b
       return evaluate.apply(receiver) + evaluate.apply(call.last());
     } else if (call.calls(ADDRESS_MAKERS) && arguments.size() == 1) {
       return evaluate.apply(call.last());
+      // An unqualified call, such as baseUrl(), is not followed into the method that it calls.
     } else if (receiver.is(AstNode.Kind.NONE)) {
       return StringValue.UNKNOWN;
     }
-    // A call chain builds on its root, so the host stays the same.
+
+    // First try a lookup such as System.getenv("URL"), then the getter of a configuration-bound
+    // type.
     return ConfigurationPlaceholders.asked(call, names, evaluate)
         .or(() -> property(call, names))
         .or(
             () ->
                 Optional.of(evaluate.apply(receiver))
+                    // A URL keeps its host through further calls, such as resolve("/a"), and
+                    // toString() leaves a placeholder such as ${url} unchanged.
                     .filter(
                         receiverText ->
                             receiverText.contains("://")

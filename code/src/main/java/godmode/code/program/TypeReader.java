@@ -28,8 +28,9 @@ final class TypeReader {
   /**
    * Creates a reader for one file.
    *
-   * @param reportsCalls whether the file's calls and annotations are of interest by themselves,
-   *     besides its types
+   * @param moduleFolder the folder of the build module that contains the file
+   * @param reportsCalls whether the file mentions clients, listeners or addresses. Only then are
+   *     its calls and annotations listed separately, as evidence of connections.
    */
   TypeReader(JavaFile file, String moduleFolder, StringEvaluator evaluator, boolean reportsCalls) {
     this.reportsCalls = reportsCalls;
@@ -67,6 +68,8 @@ final class TypeReader {
   /**
    * Reads a type. Nested types are added before their enclosing types.
    *
+   * @param names the names in scope inside the type; their owner is the type's declaration
+   * @param enclosingTypeName the simple name of the type around it; empty for a top-level type
    * @param enclosingBounds the bounds of the enclosing type parameters, by name
    */
   private void read(
@@ -81,6 +84,7 @@ final class TypeReader {
         // A value of type M, where M extends BaseMapper<T>, has the methods of that mapper.
         case TYPE_PARAMETER ->
             bounds.put(member.name(), member.type().isEmpty() ? member.name() : member.type());
+        // A parameter among the members of a type is a record component.
         case FIELD, PARAMETER ->
             // The fields of an interface are implicitly static.
             fields.add(variable(member, names, bounds, type.is(Kind.INTERFACE)));
@@ -134,9 +138,10 @@ final class TypeReader {
     List<AnnotationUse> methodAnnotations = annotations(method, names);
     List<JavaType.Variable> parameters =
         method.members().stream()
-            .map(parameter -> variable(parameter, names, bounds, false))
+            .map(parameter -> variable(parameter, names, bounds, /* isImplicitlyStatic= */ false))
             .toList();
     return new JavaType.Method(
+        // A constructor is named as in a method reference, such as Order::new.
         method.is(Kind.CONSTRUCTOR) ? "new" : method.name(),
         parameters,
         bounds.getOrDefault(method.type(), method.type()),

@@ -255,6 +255,7 @@ public final class AstNode {
   /** The variable to which a declaration or assignment assigns its {@link #last} part, or empty. */
   public String assigned() {
     if (is(Kind.LOCAL)) {
+      // A declaration without parts, such as "int n;", assigns nothing.
       return parts.isEmpty() ? "" : text;
     }
     return is(Kind.ASSIGN) ? part(0).name() : "";
@@ -285,6 +286,7 @@ public final class AstNode {
   public AstNode root(Kind... links) {
     List<Kind> linkKinds = List.of(links);
     AstNode current = this;
+    // The first part is the previous link of the chain; NONE there marks an unqualified call.
     while (linkKinds.contains(current.kind)
         && !current.parts.isEmpty()
         && !current.parts.get(0).is(Kind.NONE)) {
@@ -331,6 +333,7 @@ public final class AstNode {
 
   /** Whether this node or one within it matches a predicate. */
   public boolean any(Predicate<AstNode> test) {
+    // Method bodies are blocks and are searched repeatedly, so only blocks cache their nodes.
     if (kind == Kind.BLOCK) {
       for (AstNode node : preorder()) {
         if (test.test(node)) {
@@ -398,6 +401,7 @@ public final class AstNode {
   private boolean collectAncestors(AstNode node, List<AstNode> ancestors) {
     for (AstNode part : parts) {
       if (part.equals(node) || part.collectAncestors(node, ancestors)) {
+        // add always returns true, which tells the caller that it is an ancestor too.
         return ancestors.add(this);
       }
     }

@@ -79,6 +79,12 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
     return parts;
   }
 
+  /**
+   * Creates a node without a type.
+   *
+   * @param text the name, value or operator that the kind calls for; empty if it has none
+   * @param locationNode the parser node whose position the new node gets
+   */
   AstNode of(Kind kind, String text, Node locationNode, List<AstNode> parts) {
     return new AstNode(kind, text, "", parts, at(locationNode));
   }
@@ -124,6 +130,7 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
           loop.getCompare().isPresent() ? Integer.toString(initializerCount) : "";
       return new AstNode(Kind.LOOP, "for", conditionIndex, all(loop.getChildNodes()), at(loop));
     } else if (node.isWhileStmt()) {
+      // In while and do loops, the condition is part 0.
       return new AstNode(Kind.LOOP, "while", "0", all(node.getChildNodes()), at(node));
     } else if (node.isDoStmt()) {
       List<Node> parts = List.of(node.asDoStmt().getCondition(), node.asDoStmt().getBody());
@@ -158,6 +165,7 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
       AstNode caseBlock =
           new AstNode(Kind.BLOCK, "", labels, all(entry.getStatements()), at(entry));
       parts.add(caseBlock);
+      // Only a case in the colon form falls through; a case with an arrow never does.
       fallsThrough = entry.getType() == SwitchEntry.Type.STATEMENT_GROUP && !caseBlock.exitsBlock();
     }
     // A switch without cases only evaluates its selector.
@@ -186,6 +194,7 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
     } else if (node.isBinaryExpr()) {
       return of(Kind.BINARY, node.asBinaryExpr().getOperator().asString(), node);
     } else if (node instanceof FieldAccessExpr field) {
+      // A qualified type name such as java.time.Duration parses as a field access, but is one name.
       return names.isType(field)
           ? of(Kind.NAME, field.getNameAsString(), field, List.of())
           : of(Kind.FIELD, field.getNameAsString(), field);
@@ -232,10 +241,13 @@ record BodyParser(String path, CommentStrippedSource source, TypeNameSimplifier 
       String type = names.of(pattern.getType());
       return new AstNode(
           Kind.LOCAL, pattern.getNameAsString(), type, List.of(), at(pattern.getName()));
+      // A test without a pattern variable keeps its type as a name. With one, the variable has the
+      // type.
     } else if (node instanceof InstanceOfExpr typeTest && typeTest.getPattern().isEmpty()) {
       AstNode type = type(typeTest.getType(), typeTest.getType());
       return of(Kind.BLOCK, "", node, List.of(read(typeTest.getExpression()), type));
     }
+    // Any other expression becomes a block of its operands; "[]" marks an array access.
     return of(Kind.BLOCK, node.isArrayAccessExpr() ? "[]" : "", node);
   }
 

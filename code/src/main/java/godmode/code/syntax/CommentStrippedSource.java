@@ -26,13 +26,18 @@ final class CommentStrippedSource {
   /** The original column of each character. */
   private final int[] columns;
 
+  /** Whether every block comment and literal of the source is closed. */
   private final boolean isTerminated;
 
   /** Where each line begins in the text. */
   private int[] strippedLineStarts = new int[64];
 
   private int lineCount = 1;
+
+  /** The index of the next character to read in the original text. */
   private int position;
+
+  /** The index in the original text at which the current line begins. */
   private int originalLineStart;
 
   CommentStrippedSource(String original) {
@@ -66,6 +71,7 @@ final class CommentStrippedSource {
    * terminated.
    */
   private boolean strip() {
+    // Whether whitespace or a comment was dropped since the last copied character.
     boolean followsGap = false;
     while (position < original.length()) {
       char c = original.charAt(position);
@@ -145,8 +151,10 @@ final class CommentStrippedSource {
       if (isLineEnd(original.charAt(end)) && !quote.equals(TEXT_BLOCK_QUOTES)) {
         return false;
       }
+      // A backslash escapes the next character, which therefore cannot close the literal.
       end += original.charAt(end) == '\\' ? 2 : 1;
     }
+    // An unterminated literal has its end beyond the text, and is not copied.
     while (end < original.length() && position < end + quote.length()) {
       copyChar();
     }

@@ -77,6 +77,7 @@ public record Declaration(
   /** The field of a type, or the part of a record, that has a name. */
   public Optional<Declaration> field(String name) {
     for (Declaration member : members) {
+      // The parameters among the members of a type are its record components.
       if ((member.is(Kind.FIELD) || member.is(Kind.PARAMETER)) && member.name.equals(name)) {
         return Optional.of(member);
       }

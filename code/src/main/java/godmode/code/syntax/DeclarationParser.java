@@ -32,7 +32,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Converts JavaParser's declarations to {@link Declaration}s. */
+/**
+ * Converts JavaParser's declarations to {@link Declaration}s.
+ *
+ * @param names writes type names without their packages
+ * @param bodies converts method bodies, initializers and annotations, and locates nodes
+ */
 record DeclarationParser(TypeNameSimplifier names, BodyParser bodies) {
   /**
    * Tries the raw grammar first, which is fastest and accepts the identifiers of every language
@@ -66,7 +71,9 @@ record DeclarationParser(TypeNameSimplifier names, BodyParser bodies) {
 
   private static JavaFile file(String path, CommentStrippedSource stripped, CompilationUnit unit) {
     List<JavaFile.Import> imports = new ArrayList<>(stripped.imports());
+    // The parser sees only the imports that stripping left in, such as those that span lines.
     for (ImportDeclaration declaration : unit.getImports()) {
+      // An "import module" declaration names no type or package that a name could be resolved with.
       if (!declaration.isModule()) {
         imports.add(
             new JavaFile.Import(
@@ -154,6 +161,14 @@ record DeclarationParser(TypeNameSimplifier names, BodyParser bodies) {
     return Declaration.plain(kind, "", "", body, bodies.at(locationNode));
   }
 
+  /**
+   * Creates the declaration of a field, method, constructor or parameter.
+   *
+   * @param node the parser node that carries the modifiers and annotations
+   * @param type the type of a variable or the return type; empty for a constructor
+   * @param members the parameters of a method or constructor; empty for a variable
+   * @param body the initializer or method body
+   */
   private <T extends NodeWithModifiers<?> & NodeWithAnnotations<?>> Declaration member(
       Kind kind,
       T node,

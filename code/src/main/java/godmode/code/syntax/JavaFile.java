@@ -7,9 +7,11 @@ import java.util.Optional;
 /**
  * A parsed source file.
  *
+ * @param path the path of the file in the repository
  * @param packageName empty for none
  * @param fullNames the qualified names of types that are written with their package, by simple
  *     name; the tree contains only the simple names
+ * @param types the top-level types that the file declares
  */
 public record JavaFile(
     String path,

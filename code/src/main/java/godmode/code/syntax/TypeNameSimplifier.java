@@ -74,9 +74,12 @@ final class TypeNameSimplifier {
         return imported.name().equals(typePackage + "." + simple);
       }
     }
+    // Otherwise the simple name is safe if the file never uses it, alone or as a qualifier, or if
+    // it means this type anyway: through the file's own package or a wildcard import.
     return !(containsToken(simple) || containsToken(simple + "."))
         || packageName.equals(typePackage)
-        || imports.contains(new JavaFile.Import(typePackage, false, true));
+        || imports.contains(
+            new JavaFile.Import(typePackage, /* isStatic= */ false, /* isAsterisk= */ true));
   }
 
   private boolean containsToken(String token) {

@@ -32,8 +32,10 @@ public record BranchCondition(AstNode condition, boolean holds) {
       // Part 0 is the condition itself, and part 1 is the "then" branch.
       if (outer.is(AstNode.Kind.IF, AstNode.Kind.CONDITIONAL) && index > 0) {
         conditions.add(
+            // Every case of a switch counts as running when its selector "holds".
             new BranchCondition(outer.part(0), index == 1 || outer.text().equals("switch")));
         // The body of a do loop runs once regardless of its condition.
+        // The last part of a loop is its body; the condition does not guard the loop's header.
       } else if (outer.is(AstNode.Kind.LOOP)
           && !outer.text().equals("do")
           && inner.equals(outer.last())) {
@@ -56,6 +58,7 @@ public record BranchCondition(AstNode condition, boolean holds) {
     boolean isGuardClause =
         statement.is(AstNode.Kind.IF, "")
             && statement.branches().stream().anyMatch(AstNode::exitsBlock);
+    // If the "then" branch exits, the code after it runs only when the condition is false.
     return isGuardClause
         ? Optional.of(new BranchCondition(statement.part(0), !statement.part(1).exitsBlock()))
         : Optional.empty();

@@ -39,6 +39,7 @@ public final class InfeasibleBranches {
   /** The known constant values, by the name of the parameter or variable. */
   private Map<String, String> constants;
 
+  /** The call that is assumed to have succeeded; empty if only constant arguments are known. */
   private final Optional<AstNode> successfulCall;
 
   /** The unreachable nodes. */
@@ -52,7 +53,7 @@ public final class InfeasibleBranches {
   /** The branches that a method skips once one of its calls has succeeded. */
   public static InfeasibleBranches after(AstNode call, JavaType.Method method) {
     InfeasibleBranches branches = new InfeasibleBranches(new HashMap<>(), Optional.of(call));
-    branches.markUnreachable(method.body(), true);
+    branches.markUnreachable(method.body(), /* isReached= */ true);
     return branches;
   }
 
@@ -74,8 +75,10 @@ public final class InfeasibleBranches {
       return NOTHING;
     }
     InfeasibleBranches branches = new InfeasibleBranches(constantParameters, Optional.empty());
+    // The walk is needed only if a branch tests a constant parameter. Otherwise the constants are
+    // merely passed on to further callees.
     if (callee.body().any(code -> isDecidedBy(code, constantParameters.keySet()))) {
-      branches.markUnreachable(callee.body(), true);
+      branches.markUnreachable(callee.body(), /* isReached= */ true);
     }
     return branches;
   }
@@ -93,6 +96,7 @@ public final class InfeasibleBranches {
     if (isSuccess(code)) {
       return Optional.of(SUCCESS);
     }
+    // A constant is either written like Kind.NEW, or is one of the literals that conditions test.
     boolean isConstant =
         code.is(AstNode.Kind.FIELD)
             ? isCapitalized(code)
@@ -147,6 +151,8 @@ public final class InfeasibleBranches {
       if (isPartReached) {
         trackAssignment(part, isAfterCall);
       }
+      // Only the statements of a block run in sequence; the parts of other nodes may be
+      // alternatives.
       isAfterCall |= node.is(AstNode.Kind.BLOCK) && hasSucceededIn(part);
       isNextPartReached &= !node.is(AstNode.Kind.BLOCK) || !certainlyExits(part);
     }
@@ -161,6 +167,8 @@ public final class InfeasibleBranches {
     String name = node.assigned();
     if (!name.isEmpty()) {
       constants.remove(name);
+      // A constant that is assigned before the call may be changed on some other path, so only
+      // later ones and the call's own result are trusted.
       if (isAfterCall || isSuccess(node.last())) {
         constant(node.last()).ifPresent(value -> constants.put(name, value));
       }
@@ -210,6 +218,8 @@ public final class InfeasibleBranches {
    * wanted} is false, and {@code try { call(); return; }} does if the call succeeds.
    */
   private boolean certainlyExits(AstNode node) {
+    // The empty text selects an if statement, as opposed to a switch. The block of a try is its
+    // body.
     return node.is(AstNode.Kind.IF, "")
         ? evaluate(node.part(0)).orElse(false) && node.part(1).exitsBlock()
         : node.is(AstNode.Kind.TRY)
@@ -249,6 +259,8 @@ public final class InfeasibleBranches {
             .map(same -> same == operator.equals("=="));
       }
       default -> {
+        // A successful update changed at least one row, which decides comparisons such as "count >
+        // 0".
         return constant(left)
             .filter(SUCCESS::equals)
             .flatMap(

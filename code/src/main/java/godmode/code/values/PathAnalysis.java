@@ -102,11 +102,14 @@ public final class PathAnalysis {
   private Set<Integer> throughIf(AstNode ifNode, Set<Integer> entryStates) {
     AstNode condition = ifNode.part(0);
     Set<Integer> afterCondition = map(entryStates, state -> transfer.after(state, condition));
+    // The parts are the condition, the "then" branch and, if there is one, the "else" branch.
     Set<Integer> afterElse =
         ifNode.parts().size() > 2 ? through(ifNode.part(2), afterCondition) : afterCondition;
     Set<Integer> afterBranches = union(through(ifNode.part(1), afterCondition), afterElse);
     // If some path jumps here, the condition decides whether the others go on.
     return afterBranches.stream().anyMatch(state -> (state & JUMPED) != 0)
+        // Paths that broke out or left the method do not pass the condition; a "continue" still
+        // does, because it leads to the next iteration.
         ? map(
             afterBranches,
             state -> (state & (BROKEN | OUT)) == 0 ? transfer.past(state, condition) : state)
@@ -117,6 +120,7 @@ public final class PathAnalysis {
   private Set<Integer> throughSwitch(AstNode switchNode, Set<Integer> entryStates) {
     Set<Integer> afterSelector =
         map(entryStates, state -> transfer.after(state, switchNode.part(0)));
+    // A case keeps its labels in its type field. With a default case, some case always runs.
     boolean hasDefault =
         switchNode.branches().stream().anyMatch(branch -> branch.type().equals("default"));
     Set<Integer> states = new HashSet<>(hasDefault ? Set.of() : afterSelector);

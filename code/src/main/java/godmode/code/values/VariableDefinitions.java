@@ -20,7 +20,9 @@ public final class VariableDefinitions {
    */
   private static final int DEFINITIONS_MAX = 40;
 
+  /** The assigned expressions, by the name of the variable or field. */
   private final Map<String, List<AstNode>> valuesByVariable = new LinkedHashMap<>();
+
   private final List<AstNode> bodies;
 
   /** Reads a body. */
@@ -32,6 +34,7 @@ public final class VariableDefinitions {
   public VariableDefinitions(JavaType type) {
     this(type.bodies());
     type.fields().stream()
+        // A field without an initializer has a value of the kind NONE.
         .filter(field -> !field.value().is(AstNode.Kind.NONE))
         .forEach(field -> add(field.name(), field.value()));
   }
@@ -48,6 +51,7 @@ public final class VariableDefinitions {
       // An increment such as n++ defines its variable too.
     } else if (code.is(AstNode.Kind.UNARY)
         && ArithmeticExpressions.isArithmetic(code)
+        // The name is empty if the operand is not a plain variable, as in counts[i]++.
         && !code.part(0).name().isEmpty()) {
       add(code.part(0).name(), code);
     }
@@ -85,6 +89,11 @@ public final class VariableDefinitions {
     return definitionsBefore(expressions, value -> value.at().compareTo(use) < 0);
   }
 
+  /**
+   * Collects the expressions and their transitive definitions.
+   *
+   * @param isRelevant selects the assigned values that are followed
+   */
   private List<AstNode> definitionsBefore(
       List<AstNode> expressions, Predicate<AstNode> isRelevant) {
     List<AstNode> definitions = new ArrayList<>(expressions);
@@ -112,6 +121,7 @@ public final class VariableDefinitions {
 
   /** Whether an expression, or any definition of its variables, contains a matching node. */
   public boolean dependsOn(AstNode expression, Predicate<AstNode> test) {
+    // Every assigned value counts here, wherever it is in the code.
     return definitionsBefore(List.of(expression), value -> true).stream()
         .anyMatch(value -> value.any(test));
   }
