@@ -37,6 +37,7 @@ public final class AllowedAnswers {
   }
 
   private static String proposedValue(QuestionField field) {
+    // The safe value is the one that is assumed if nobody knows the answer.
     return field.proposal().map(Question.Proposal::value).orElse(field.safe());
   }
 
@@ -45,6 +46,7 @@ public final class AllowedAnswers {
         ? quoted(example)
         : choices.stream()
             .map(AnswerChoice::value)
+            // The answer "stale-at-most" is complete only with a duration after it.
             .map(value -> value.equals(AnswerChoices.STALE) ? quoted(value + " 5s") : value)
             .collect(Collectors.joining("|"));
   }

@@ -31,13 +31,14 @@ public record AnswerConsequences(List<String> today, List<Option> options, int p
    * @param name one word that can be typed
    * @param label what it means and what it costs
    * @param terms a summary of the values that it records, in technical terms
-   * @param values by their path in the design record
+   * @param values the answers that it records, by their path in the design record
    */
   public record Option(String name, String label, String terms, Map<String, String> values) {
     public Option {
       values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
+    /** Returns this option without the answers at these paths, and says so in its summary. */
     Option without(Set<String> paths) {
       Map<String, String> remainingValues = new LinkedHashMap<>(values);
       remainingValues.keySet().removeAll(paths);

@@ -62,6 +62,7 @@ public interface AnswerSource {
    * @param number the number of this question, from 1; 0 for the choice of a deployment
    * @param about the estimated total number of questions
    * @param remark why the question is asked again; empty the first time
+   * @param check validates and saves the answers to this question as they are typed
    */
   record Progress(int number, int about, String remark, Check check) {}
 }

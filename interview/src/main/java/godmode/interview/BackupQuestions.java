@@ -26,7 +26,10 @@ final class BackupQuestions {
   /** Further stores are only counted. */
   private static final int NAMES_MAX = 3;
 
+  /** The path pattern under which the design record says what backs up a data class. */
   private static final String BACKUP_PATH = Attributes.NAMED_BACKUP.record();
+
+  /** The path pattern under which the design record says whether an absent backup is needed. */
   private static final String NO_BACKUP_PATH = Attributes.NO_BACKUP.record();
 
   private BackupQuestions() {}
@@ -37,9 +40,11 @@ final class BackupQuestions {
         Recoveries.of(design).stream()
             .filter(it -> it.backup() == StoreRecovery.Backup.NOT_FOUND)
             .flatMap(it -> design.cluster(it.component()).stream())
+            // Only data that cannot be made again needs a backup, unlike a cache or an index.
             .filter(store -> StoreRole.of(design, store).equals(Optional.of(StoreRole.RECORD)))
             // A store that is only planned has no files that could show a backup.
             .filter(store -> !RequirementEnvironments.isPlanned(store))
+            // The user is not asked again once the record has an answer.
             .filter(
                 store -> context.isMissing(DesignRecordKey.of(NO_BACKUP_PATH, store.dataClass())))
             .toList();

@@ -26,11 +26,18 @@ final class BehaviorSentences {
     this.behavior = behavior;
   }
 
+  /**
+   * A sentence about a function.
+   *
+   * @param text the sentence without its final period
+   * @param at the place in the files that shows what it says
+   */
   record Sentence(String text, Optional<SourceLocation> at) {
 
     /** Returns the text with its file name and line. A planned system has no file to cite yet. */
     String cited() {
       return text
+          // A .design.yaml file only describes a planned system.
           + at.filter(it -> !it.file().endsWith(".design.yaml"))
               .map(
                   location ->
@@ -53,24 +60,26 @@ final class BehaviorSentences {
 
   private Optional<Sentence> onFailure() {
     Impact impact = behavior.onFailure();
+    // The analysis calls the failure of a single instance a member fault.
     Fault fault = impact.fault().orElse(Fault.MEMBER);
     String unit = fault == Fault.MEMBER ? "instance" : fault.toString();
     String condition =
         "If one "
             + unit
+            // No component is named if the function keeps working whichever one fails.
             + (impact.component().isEmpty()
                 ? ""
                 : (fault == Fault.MEMBER ? " of " : " with ") + impact.component())
             + " fails, ";
     String effect =
         (impact.effect() == Impact.Effect.LATE ? "its work " : "it ")
-            + ImpactWords.effect(impact.effect(), impact.certain(), false);
+            + ImpactWords.effect(impact.effect(), impact.certain(), /* plural= */ false);
     return Optional.of(new Sentence(condition + effect, impact.evidence().stream().findFirst()));
   }
 
   /**
    * Describes one way to lose work: by a store's failure, else by a lost message, else by a weak
-   * store.
+   * store, which is one that evicts keys, forgets data in a crash or has no backup.
    */
   private Optional<Sentence> loss() {
     return behavior.storeLosses().stream()

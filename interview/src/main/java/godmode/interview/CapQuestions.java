@@ -53,10 +53,11 @@ final class CapQuestions {
     List<Cluster> stores = new ArrayList<>();
     for (String dataClass : context.context().classes()) {
       String path = path(Attributes.ELSE, dataClass);
+      // A field is wanted if a rule waits for its answer, or an earlier answer must be given again.
       if (context.isWanted(path)) {
         List<Cluster> holders = context.context().storesOf(dataClass);
         stores.addAll(holders);
-        String reads = context.context().of(dataClass, Attributes.READS).orElse("any");
+        String requiredFreshness = context.context().of(dataClass, Attributes.READS).orElse("any");
         fields.add(
             context
                 .field(
@@ -67,7 +68,7 @@ final class CapQuestions {
                         + "?")
                 .of(AnswerChoices.ELSE)
                 .propose(
-                    reads.equals("latest")
+                    requiredFreshness.equals("latest")
                         ? Optional.of(
                             new Proposal("consistency", "every read returns the latest write"))
                         : Optional.of(new Proposal("latency", "its reads may return older data")))
@@ -92,6 +93,7 @@ final class CapQuestions {
     List<Cluster> stores = new ArrayList<>();
     for (String dataClass : context.context().classes()) {
       String path = path(Attributes.CONFLICTS, dataClass);
+      // A field is wanted if a rule waits for its answer, or an earlier answer must be given again.
       if (context.isWanted(path)) {
         List<Cluster> holders = context.context().storesOf(dataClass);
         stores.addAll(holders);

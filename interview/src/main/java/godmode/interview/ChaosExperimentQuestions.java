@@ -18,6 +18,7 @@ final class ChaosExperimentQuestions {
   private ChaosExperimentQuestions() {}
 
   static List<Question> experiments(QuestionContext context) {
+    // The question is asked only if a rule waits for it, or an earlier answer must be given again.
     if (!context.isWanted("experiments")) {
       return List.of();
     }
@@ -31,7 +32,7 @@ final class ChaosExperimentQuestions {
             .propose(
                 Optional.of(names)
                     .filter(it -> !it.isEmpty())
-                    .map(it -> new Proposal(it, "drafted for these stores")))
+                    .map(nonEmptyNames -> new Proposal(nonEmptyNames, "drafted for these stores")))
             .safe(names)
             .make();
     // A draft that targets a service but has no command needs a note on why it has none.
@@ -66,8 +67,8 @@ final class ChaosExperimentQuestions {
   static Map<String, String> details(QuestionContext context, Predicate<String> wasJustAnswered) {
     DeclaredValues declared = context.review().declared();
     Map<String, String> details = new LinkedHashMap<>();
-    for (String key : declared.keys("experiments")) {
-      String pathPrefix = "experiments." + key + ".";
+    for (String experimentKey : declared.keys("experiments")) {
+      String pathPrefix = "experiments." + experimentKey + ".";
       if (wasJustAnswered.test(pathPrefix + "name")) {
         ChaosPlan.of(context.review()).stream()
             .filter(
@@ -89,6 +90,7 @@ final class ChaosExperimentQuestions {
                 });
       }
     }
+    // Values that the user has already recorded are not overwritten.
     details.keySet().removeIf(path -> declared.text(path).isPresent());
     return details;
   }

@@ -27,6 +27,7 @@ final class DependencyAndMessageQuestions {
   /** More components of one type than this share one answer. */
   private static final int SEPARATE_ANSWERS_MAX = 3;
 
+  /** The kinds of connection that a component uses while it runs, so that an outage affects it. */
   private static final Set<ConnectionKind> RUNTIME_CONNECTIONS =
       EnumSet.of(
           ConnectionKind.CALL,
@@ -135,6 +136,7 @@ final class DependencyAndMessageQuestions {
       List<QuestionField> fields,
       Set<SupportingFact> evidence) {
     String path = whenDownPath(name);
+    // The user is not asked again while the record holds a valid answer.
     if (!context.isMissing(path)) {
       return;
     }
@@ -160,6 +162,12 @@ final class DependencyAndMessageQuestions {
             .make());
   }
 
+  /**
+   * Proposes what callers do during an outage.
+   *
+   * @param isCache whether the stores are known to hold only data that can be fetched again; a
+   *     cache product such as Redis may also hold the only copy
+   */
   private static Proposal proposed(ComponentType type, boolean isCache) {
     return switch (type) {
       case BROKER -> new Proposal("queue", "messages can wait in an outbox");
@@ -178,6 +186,8 @@ final class DependencyAndMessageQuestions {
 
   static List<Question> crashes(QuestionContext context) {
     List<String> writers =
+        // A dual writer is a service that writes to two stores or brokers without a common
+        // transaction.
         context.context().dualWriters().stream()
             .filter(id -> context.isMissing(afterCrashPath(id)))
             .toList();
@@ -236,6 +246,7 @@ final class DependencyAndMessageQuestions {
     for (Cluster broker : context.context().brokersInUse()) {
       int fieldCountBefore = fields.size();
       addMessageFields(context, broker.id(), fields);
+      // Only brokers with an open field are shown as evidence.
       if (fields.size() > fieldCountBefore) {
         brokers.add(broker);
       }

@@ -26,8 +26,9 @@ public final class DesignAspectStatuses {
   }
 
   /**
-   * An aspect.
+   * The status of one aspect of a design.
    *
+   * @param name the name of the aspect in the checklist, such as {@code cap}
    * @param because what passes, fails or is missing, as a clause
    */
   public record Aspect(String name, State state, String because) {}
@@ -44,11 +45,13 @@ public final class DesignAspectStatuses {
         SystemConsistency.of(review.designs(), review.declared()).contradictions();
     List<Aspect> aspects = new ArrayList<>();
     rowsByAspect.forEach(
-        (name, items) ->
+        (name, rows) ->
             aspects.add(
+                // Contradicting answers are reported under CAP, because that choice has to be made
+                // again.
                 name.equals("cap") && !contradictions.isEmpty()
                     ? new Aspect(name, State.CRASH, contradictions.get(0).why())
-                    : aspect(name, items)));
+                    : aspect(name, rows)));
     return aspects;
   }
 

@@ -33,15 +33,19 @@ final class FaultToleranceQuestions {
     DecisionContext decisions = context.context();
     List<ReviewedStore> replicated =
         context.stores().stream()
+            // Development-only stores and those inside other products need no decision.
             .filter(store -> store.isInScope() && store.holdsApplicationData())
             .filter(store -> decisions.isReplicated(store.cluster()))
             // The record exempts a store whose data need not survive any failure.
             .filter(store -> !ownFailures(context, store).equals(Optional.of("0")))
             .toList();
-    boolean needsNumber = replicated.stream().anyMatch(it -> ownFailures(context, it).isEmpty());
+    // The system-wide number applies only to stores whose data has no number of its own.
+    boolean needsDefaultFailureCount =
+        replicated.stream().anyMatch(it -> ownFailures(context, it).isEmpty());
+    // A store on a single host cannot survive the loss of a node, a zone or a region.
     boolean spansHosts = replicated.stream().anyMatch(it -> !it.analysis().isOnOneHost());
     List<QuestionField> fields = new ArrayList<>();
-    if (needsNumber && context.isMissing(FAILURES_PATH)) {
+    if (needsDefaultFailureCount && context.isMissing(FAILURES_PATH)) {
       fields.add(
           context
               .field(
@@ -52,17 +56,18 @@ final class FaultToleranceQuestions {
               .propose(
                   context.context().classes().stream()
                           .map(context::risk)
+                          // A cache need not survive a failure, because it can be filled again.
                           .allMatch(it -> it.isCache() || it.provided().failures() > 0)
                       ? new Proposal("1", "they survive one today")
                       : new Proposal("0", "not all of them survive one today"))
               .safe("1")
               .make());
     }
-    String sentence = "What is the largest failure that the replicated stores must survive?";
+    String domainSentence = "What is the largest failure that the replicated stores must survive?";
     if (spansHosts && context.isMissing(DOMAIN_PATH)) {
       fields.add(
           context
-              .field(DOMAIN_PATH, "failure domain", sentence)
+              .field(DOMAIN_PATH, "failure domain", domainSentence)
               .of(AnswerChoices.FAILURE_DOMAIN)
               .propose(proposeDomain(context, replicated))
               .safe("node")
@@ -88,8 +93,9 @@ final class FaultToleranceQuestions {
                 .question(
                     "survival",
                     QuestionTopic.SURVIVAL,
+                    // The domain comes first only if the number of failures is not asked.
                     fields.get(0).path().equals(DOMAIN_PATH)
-                        ? sentence
+                        ? domainSentence
                         : "Which failures must the stores survive?",
                     List.of("two-sites", "wide-area", "majority"),
                     List.of(),
@@ -109,6 +115,7 @@ final class FaultToleranceQuestions {
     record Entry(String store, FaultDescription description) {}
     return stores.stream()
         .flatMap(store -> store.scenarios().stream().map(it -> new Entry(store.id(), it)))
+        // The question is about units larger than a single member.
         .filter(it -> List.of(Fault.NODE, Fault.ZONE).contains(it.description().outcome().fault()))
         .sorted(Comparator.comparing(it -> !it.description().isBad()))
         .limit(SENTENCES_MAX)
@@ -187,13 +194,14 @@ final class FaultToleranceQuestions {
   private static List<QuestionField> objectives(QuestionContext context, String dataClass) {
     List<Cluster> stores = context.context().storesOf(dataClass);
     String name = stores.size() == 1 ? stores.get(0).id() : dataClass;
-    ServiceLevel today = context.risk(dataClass).provided();
+    ServiceLevel providedToday = context.risk(dataClass).provided();
+    // The record gives the number of failures to survive; without it, today's number is assumed.
     boolean mustSurviveFailure =
         context
             .context()
             .text("data", dataClass, "survives")
             .map(it -> !it.equals("0"))
-            .orElse(today.failures() > 0);
+            .orElse(providedToday.failures() > 0);
     return Stream.of(
             context
                 .field(
@@ -202,8 +210,11 @@ final class FaultToleranceQuestions {
                     "How much recent data may " + name + " lose, as a time span?")
                 .like("0s, 5m, 1d")
                 .propose(
-                    today.loss() == Loss.RECENT
-                        ? new Proposal(today.recent(), "the latest writes can be lost today")
+                    // RECENT means that a failure loses the latest writes, and recent() is the RPO
+                    // for that.
+                    providedToday.loss() == Loss.RECENT
+                        ? new Proposal(
+                            providedToday.recent(), "the latest writes can be lost today")
                         : new Proposal("0s", "clients rely on acknowledged writes"))
                 .safe("0s"),
             context
@@ -221,7 +232,7 @@ final class FaultToleranceQuestions {
         // A user who has accepted a store that can lose all its data need not set objectives.
         .map(
             draft ->
-                today.loss() == Loss.ALL
+                providedToday.loss() == Loss.ALL
                         && !context.isMissing(DesignRecordKey.of("data.*.survives", dataClass))
                     ? draft.role(QuestionField.Role.OPTIONAL)
                     : draft)

@@ -43,6 +43,8 @@ public final class FunctionQuestions {
   private final QuestionContext context;
   private final FunctionBehavior behavior;
   private final String name;
+
+  /** What the function provably does today when something fails, expressed as requirements. */
   private final FunctionPromise currentPromise;
 
   private FunctionQuestions(QuestionContext context, FunctionBehavior behavior) {
@@ -69,6 +71,7 @@ public final class FunctionQuestions {
                 onFailure ->
                     areNeedsKnown
                         || onFailure == OnFailure.MAY_STOP
+                        // A delay that is certain is proven even if other needs are unknown.
                         || (onFailure == OnFailure.MAY_BE_LATE && behavior.onFailure().certain())),
         promise.unreachable().filter(it -> areNeedsKnown || it == WhenUnreachable.REFUSE),
         promise.mayLose().filter(may -> isCodeRead || may),
@@ -78,6 +81,7 @@ public final class FunctionQuestions {
   /** Returns the questions about undecided functions, first those that can lose work. */
   static List<Question> open(QuestionContext context) {
     return context.behaviors().stream()
+        // A function is undecided while the record requires nothing of it.
         .filter(it -> it.function().promise().equals(FunctionPromise.NONE))
         .filter(it -> !isDecidedByOperations(it, context))
         .sorted(Comparator.comparing(it -> !it.canLose().orElse(false)))
@@ -110,6 +114,7 @@ public final class FunctionQuestions {
 
   /** A question about a function as it reads after a correction. */
   public static Optional<Question> updated(Question question, Review review) {
+    // The predicate selects the paths whose answers must be given again, and there are none.
     QuestionContext context = new QuestionContext(review, path -> false);
     return context.behaviors().stream()
         .filter(it -> functionOf(question).equals(Optional.of(it.name())))
@@ -152,11 +157,12 @@ public final class FunctionQuestions {
 
   /** Each option differs from today's behavior only in what its label names. */
   private List<Option> options() {
+    // As a value of mayLose or mayRepeat, false means that it must never happen.
     Optional<Boolean> never = Optional.of(false);
     // Work that runs at most once today is kept by sending it again.
     boolean preventingLossNeedsRepeats =
         currentPromise.mayRepeat().equals(never) && !currentPromise.mayLose().equals(never);
-    Optional<Boolean> repeats =
+    Optional<Boolean> mayRepeatWithoutLoss =
         preventingLossNeedsRepeats ? Optional.of(true) : currentPromise.mayRepeat();
     String caveat = preventingLossNeedsRepeats ? ", but may run twice" : "";
     return List.of(
@@ -169,7 +175,10 @@ public final class FunctionQuestions {
             "durable",
             "must lose nothing" + caveat,
             new FunctionPromise(
-                currentPromise.onFailure(), currentPromise.unreachable(), never, repeats)),
+                currentPromise.onFailure(),
+                currentPromise.unreachable(),
+                never,
+                mayRepeatWithoutLoss)),
         option(
             "once",
             "must lose nothing, and nothing may run twice",
@@ -190,13 +199,13 @@ public final class FunctionQuestions {
                 currentPromise.onFailure(),
                 Optional.of(WhenUnreachable.CONTINUE),
                 never,
-                repeats)));
+                mayRepeatWithoutLoss)));
   }
 
-  private Option option(String word, String label, FunctionPromise promise) {
+  private Option option(String optionName, String label, FunctionPromise promise) {
     String terms =
         promise.equals(currentPromise) ? "the same as keep: it does that today" : terms(promise);
-    return new Option(word, label, terms, promise.values(name));
+    return new Option(optionName, label, terms, promise.values(name));
   }
 
   private static String terms(FunctionPromise promise) {
@@ -253,10 +262,10 @@ public final class FunctionQuestions {
         .toList();
   }
 
-  private QuestionContext.Draft field(String pattern, String label, String sentence) {
+  private QuestionContext.Draft field(String pathPattern, String label, String sentence) {
     return context
         .field(
-            DesignRecordKey.of(pattern, name),
+            DesignRecordKey.of(pathPattern, name),
             name + ": " + label,
             sentence.replace("%s", subject()))
         .role(QuestionField.Role.OPTIONAL);

@@ -18,6 +18,8 @@ final class LoadQuestions {
   static List<Question> load(QuestionContext context) {
     boolean hasShardingDecision =
         context.context().text(Attributes.SHARDING_STRATEGY.record()).isPresent();
+    // The load only serves to decide on sharding, so it is not asked once that is decided, or if
+    // the system stores no data.
     if (!context.isMissing(SIZE_PATH)
         || hasShardingDecision
         || context.context().classes().isEmpty()) {
@@ -71,6 +73,8 @@ final class LoadQuestions {
     String keyPath = Attributes.SHARDING_KEY.record();
     boolean isLargeLoad = context.context().text(SIZE_PATH).filter("large"::equals).isPresent();
     List<QuestionField> fields = new ArrayList<>();
+    // A field is wanted if a rule waits for its answer, or an earlier answer must be given again. A
+    // small load needs no sharding strategy.
     if (context.isWanted(strategyPath) && isLargeLoad) {
       fields.add(
           context
@@ -81,6 +85,7 @@ final class LoadQuestions {
               .make());
       addKeyFields(context, fields, keyPath, strategyPath);
     } else if (context.isWanted(keyPath)) {
+      // The strategy is not asked here, so the fields about the key do not depend on it.
       addKeyFields(context, fields, keyPath, "");
     }
     return fields.isEmpty()
@@ -120,6 +125,7 @@ final class LoadQuestions {
       fields.add(
           (strategyPath.isEmpty()
                   ? draft
+                  // These are all strategies except "none".
                   : draft.when(
                       strategyPath,
                       "hash",
@@ -141,6 +147,7 @@ final class LoadQuestions {
                         .of(dataClass, Attributes.CONFLICTS)
                         .filter(ConflictStrategy.LAST_WRITER_WINS::equals)
                         .isPresent());
+    // A leader holds its role through a lease, which expires by the clock.
     boolean usesLeases = !context.context().guards(MutualExclusionKind.LEADER).isEmpty();
     if (!context.isMissing(CLOCKS_PATH) || (!usesLastWriterWins && !usesLeases)) {
       return List.of();

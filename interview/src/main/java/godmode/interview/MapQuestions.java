@@ -56,7 +56,7 @@ public final class MapQuestions {
     if (review.designs().size() < 2) {
       return Optional.empty();
     }
-    Design shown = review.shownDesign();
+    Design proposedDesign = review.shownDesign();
     String because =
         review
             .mainDeployment()
@@ -69,12 +69,15 @@ public final class MapQuestions {
             "deployment",
             sentence,
             ChosenDeployment.candidates(review.designs()).stream()
-                .sorted(Comparator.comparing(it -> !it.environment().equals(shown.environment())))
+                // The proposed deployment is listed first.
+                .sorted(
+                    Comparator.comparing(
+                        it -> !it.environment().equals(proposedDesign.environment())))
                 .map(it -> new AnswerChoice(it.environment().name(), contents(it, review)))
                 .toList(),
-            "",
-            Optional.of(new Question.Proposal(shown.environment().name(), because)),
-            "",
+            /* example= */ "",
+            Optional.of(new Question.Proposal(proposedDesign.environment().name(), because)),
+            /* safe= */ "",
             Optional.empty(),
             QuestionField.Role.OPTIONAL);
     return Optional.of(
@@ -95,6 +98,7 @@ public final class MapQuestions {
     int storeCount =
         (int)
             design.clusters().stream()
+                // A cluster with a role, such as cache or queue, holds data for the application.
                 .filter(store -> StoreRole.of(design, store).isPresent())
                 .count();
     return SharedPhrases.count(serviceCount, "service")
@@ -111,13 +115,15 @@ public final class MapQuestions {
   public static Map<String, String> proposedFunctions(Review review) {
     Design design = review.shownDesign();
     Map<String, String> values = new LinkedHashMap<>();
+    // Functions are proposed only while no function of the record has an entry point in this
+    // deployment.
     if (UserFunctions.declared(design).stream().allMatch(it -> it.members().isEmpty())) {
       for (UserFunction function : UserFunctions.of(design)) {
-        List<String> covers = listable(function);
-        if (!covers.isEmpty()) {
+        List<String> entryPoints = listable(function);
+        if (!entryPoints.isEmpty()) {
           values.put(
               DesignRecordKey.of(DeclaredFunction.COVERS, function.name()),
-              String.join(", ", covers));
+              String.join(", ", entryPoints));
         }
       }
     }
@@ -130,6 +136,7 @@ public final class MapQuestions {
    */
   public static List<String> listable(UserFunction function) {
     return function.covers().stream()
+        // A leading bracket would be read as the start of a YAML list.
         .filter(it -> !it.isBlank() && !it.contains(",") && !it.startsWith("["))
         .filter(it -> it.chars().noneMatch(Character::isISOControl))
         .distinct()
@@ -140,7 +147,7 @@ public final class MapQuestions {
     List<QuestionField> fields = new ArrayList<>();
     proposedFunctions(context.review())
         .forEach(
-            (path, covers) -> {
+            (path, entryPoints) -> {
               String name = DesignRecordKey.split(path).get(1);
               fields.add(
                   context
@@ -148,7 +155,7 @@ public final class MapQuestions {
                           path,
                           name,
                           "Which routes, listeners or services belong to '" + name + "'?")
-                      .propose(covers, "the files show these entry points")
+                      .propose(entryPoints, "the files show these entry points")
                       .role(QuestionField.Role.OPTIONAL)
                       .make());
             });

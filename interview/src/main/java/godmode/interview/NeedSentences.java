@@ -25,6 +25,10 @@ public final class NeedSentences {
   /** Nobody would read a longer list of components that do not matter to a function. */
   private static final int OTHERS_MAX = 16;
 
+  /**
+   * Orders by the severity of the effect, then certain needs first, then those that affect the
+   * whole function.
+   */
   private static final Comparator<ComponentNeed> WORST_FIRST =
       Comparator.comparing(ComponentNeed::effect, Comparator.reverseOrder())
           .thenComparing(it -> !it.certain())
@@ -32,7 +36,10 @@ public final class NeedSentences {
 
   private NeedSentences() {}
 
-  /** The needs that people are asked about. */
+  /**
+   * Returns the needs that people are asked about. Monitoring is left out, because it serves no
+   * user.
+   */
   public static List<ComponentNeed> shown(FunctionBehavior behavior, Design design) {
     return behavior.needs().stream().filter(it -> !isTelemetry(it.component(), design)).toList();
   }
@@ -54,6 +61,7 @@ public final class NeedSentences {
     List<String> others = otherComponents(behavior, design);
     addSentence(
         "It is not known whether it needs ",
+        // The need is unknown if the analysis can neither show it nor rule it out.
         others.stream().filter(behavior::isUnknown),
         sentences);
     addSentence(
@@ -90,6 +98,8 @@ public final class NeedSentences {
                 .flatMap(it -> it.needs().stream())
                 .map(ComponentNeed::component),
             DependencyGraph.of(design).nodes().stream()
+                // So services without a container are left out if the function itself runs in
+                // containers.
                 .filter(it -> !runsInContainers || isDeployed(it) || !(it instanceof Service))
                 .map(RuleSubject::id))
         .distinct()
@@ -97,6 +107,10 @@ public final class NeedSentences {
         .toList();
   }
 
+  /**
+   * Whether Kubernetes, Compose or the like runs the component; only then does it have one of these
+   * facts.
+   */
   private static boolean isDeployed(RuleSubject component) {
     return component.facts().mentions(Attributes.ORCHESTRATOR)
         || component.facts().mentions(Attributes.PLATFORM);

@@ -29,6 +29,8 @@ final class OperationQuestions {
   static List<Question> levels(QuestionContext context) {
     List<BusinessOperation> openOperations =
         context.context().operations().stream()
+            // An operation is asked about if a rule waits for its consistency level, or if it is
+            // new.
             .filter(it -> context.isWanted(path(it, ".consistency")) || isNew(context, it))
             .toList();
     List<QuestionField> fields = new ArrayList<>();
@@ -62,11 +64,11 @@ final class OperationQuestions {
   /** Whether it was named in this session. */
   private static boolean isNew(QuestionContext context, BusinessOperation operation) {
     return Stream.of("", ".data", ".consistency")
-        .anyMatch(it -> context.isFresh(path(operation, it)));
+        .anyMatch(fieldSuffix -> context.isFresh(path(operation, fieldSuffix)));
   }
 
-  private static String path(BusinessOperation operation, String field) {
-    return DesignRecordKey.of("operations.*" + field, operation.id());
+  private static String path(BusinessOperation operation, String fieldSuffix) {
+    return DesignRecordKey.of("operations.*" + fieldSuffix, operation.id());
   }
 
   private static QuestionField consistency(QuestionContext context, BusinessOperation operation) {
@@ -92,6 +94,7 @@ final class OperationQuestions {
   private static Proposal weakest(QuestionContext context) {
     boolean allowsStaleReads =
         context.context().classes().stream()
+            // Stale reads of a cache say nothing about the data behind it.
             .filter(data -> !context.risk(data).isCache())
             .flatMap(data -> context.context().text("data", data, "reads").stream())
             .anyMatch(reads -> !reads.equals("latest"));
