@@ -19,15 +19,25 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What failures do today to the stores of one class of data. */
+/**
+ * What failures do today to the stores of one class of data, which is a named group of data, such
+ * as orders, that has one set of requirements.
+ */
 final class DataClassFailureRisk {
   /** More sentences than this do not fit on a screen beside the options. */
   private static final int SENTENCES_MAX = 3;
 
   private final List<ReviewedStore> stores;
+
+  /** What each relevant fault does to each of the stores. */
   private final List<FaultDescription> scenarios;
 
-  /** Stores that only tests use, and caches beside other stores, do not decide about the class. */
+  /**
+   * Stores that only development setups run, and caches beside other stores, do not decide about
+   * the class.
+   *
+   * @param holders all stores that hold the data
+   */
   DataClassFailureRisk(List<ReviewedStore> holders) {
     this.stores =
         matchingOrAll(
@@ -42,12 +52,16 @@ final class DataClassFailureRisk {
         : stores;
   }
 
-  /** Nodes and zones have a question of their own. */
+  /**
+   * The faults that matter for this question; the loss of a node or zone has a question of its own.
+   */
   private static List<FaultDescription> relevantFaults(ReviewedStore store) {
     return Stream.of(Fault.MEMBER, Fault.RESTART, Fault.PARTITION, Fault.MAINTENANCE)
         .flatMap(fault -> FaultDescription.of(store.analysis(), fault).stream())
         .map(
             it ->
+                // Stale reads are not reported for a store whose settings send all reads to the
+                // latest data.
                 it.outcome().reads() == Reads.STALE && !store.canReadStale()
                     ? withoutStandbyReads(it)
                     : it)
@@ -78,6 +92,7 @@ final class DataClassFailureRisk {
     return stores;
   }
 
+  /** Whether some store belongs to a real deployment, not only to a development setup. */
   boolean isInScope() {
     return stores.stream().anyMatch(ReviewedStore::isInScope);
   }
@@ -108,6 +123,7 @@ final class DataClassFailureRisk {
         .orElse(Loss.UNKNOWN);
   }
 
+  /** Whether every store is known to survive the failure of one member. */
   private boolean survives() {
     return !scenarios.isEmpty() && !any(it -> it.fault() == Fault.MEMBER && !it.survives());
   }
@@ -122,18 +138,26 @@ final class DataClassFailureRisk {
     return stores.stream().allMatch(it -> it.analysis().members().matches(count -> count > 1));
   }
 
-  /** The weakest level among the stores. */
+  /**
+   * The weakest guarantees among the stores. A cache may lose everything, and a single member that
+   * delays its fsync loses the latest writes in a crash.
+   */
   ServiceLevel provided() {
+    int toleratedFailures = survives() ? 1 : 0;
     boolean bothSidesWrite = any(it -> it.writes() == Writes.SPLIT);
     return new ServiceLevel(
-        survives() ? 1 : 0,
+        toleratedFailures,
         isCache() ? Loss.ALL : loss() == Loss.NONE && delaysFlush() ? Loss.RECENT : loss(),
         bothSidesWrite,
+        // Reads may be stale if the sides diverge, or if a cache or search index lags behind its
+        // source.
         bothSidesWrite
             || isCache()
             || isSearch()
             || stores.stream().anyMatch(ReviewedStore::canReadStale),
-        // Snapshots can be an hour apart.
+
+        // The RPO: unflushed writes wait for a snapshot, which can be an hour away; replicas lag
+        // less.
         any(it -> it.causes().contains(Cause.UNFLUSHED)) ? "1h" : "1m");
   }
 
@@ -158,6 +182,7 @@ final class DataClassFailureRisk {
             loss() == Loss.ALL,
             any(it -> it.writes() == Writes.SPLIT),
             loss() == Loss.RECENT,
+            // An outage in spite of redundant members ranks before one that is expected.
             hasSeveralMembers()
                 && any(it -> it.fault() == Fault.MEMBER && it.writes() == Writes.STOP),
             any(it -> it.writes() == Writes.STOP),
@@ -178,6 +203,7 @@ final class DataClassFailureRisk {
         .flatMap(store -> relevantFaults(store).stream().map(it -> new Entry(store.id(), it)))
         .filter(it -> isInformative(it.description()))
         .sorted(
+            // False sorts first: total loss, then any loss, then outages and conflicts.
             Comparator.comparing((Entry it) -> it.description().outcome().loss() != Loss.ALL)
                 .thenComparing(it -> !it.description().losesData())
                 .thenComparing(it -> !it.description().isBad()))
@@ -198,7 +224,10 @@ final class DataClassFailureRisk {
         .toList();
   }
 
-  /** An update tells nothing new unless it loses data that a restart keeps. */
+  /**
+   * A rolling update or node drain tells nothing new unless it causes a kind of loss that no other
+   * fault causes.
+   */
   private boolean isInformative(FaultDescription description) {
     return description.outcome().fault() != Fault.MAINTENANCE
         || (description.losesData()

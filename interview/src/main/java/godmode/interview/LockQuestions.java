@@ -15,7 +15,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Asks what locks protect, and what happens with two leaders. */
+/**
+ * Asks what locks protect, and what happens with two leaders. A <em>guard</em> is a lock or a
+ * leader election. Answers are kept in the design record, each at a dotted <em>path</em>. A path is
+ * <em>missing</em> if it has no valid answer, and <em>wanted</em> if a rule waits for it or its
+ * answer must be given again. The <em>safe</em> value of a field is assumed if the user does not
+ * know the answer.
+ */
 final class LockQuestions {
   private LockQuestions() {}
 
@@ -40,6 +46,7 @@ final class LockQuestions {
                 "locks",
                 QuestionTopic.LOCKS,
                 "What happens if two processes hold " + names(askedGuards) + " at once?",
+                // The rows of the advice table that need these answers.
                 List.of("efficiency-lock", "fenced-lock", "invariant-in-store"),
                 detectedFacts(askedGuards),
                 fields));
@@ -64,6 +71,7 @@ final class LockQuestions {
   private static void addLockFields(
       QuestionContext context, MutualExclusionGuard lock, List<QuestionField> fields) {
     String purposePath = path(lock, "purpose");
+    // The "resource" is the store that the lock protects.
     String resourcePath = path(lock, "resource");
     boolean isForCorrectness =
         lock.fact(Attributes.PURPOSE).value().filter(LockPurpose.CORRECTNESS::equals).isPresent();
@@ -92,8 +100,10 @@ final class LockQuestions {
                       + " reject writes with an outdated fencing token?")
               .of(AnswerChoices.RESOURCE)
               .safe("cannot-check");
+      // If the purpose is asked on the same screen, this field depends on its answer.
       fields.add((asksPurpose ? draft.when(purposePath, "correctness") : draft).make());
     }
+    // A fencing token is of use only if the store can check it.
     addFencingFields(
         context,
         lock,
@@ -114,8 +124,9 @@ final class LockQuestions {
       List<QuestionField> fields) {
     String tokenPath = path(guard, "fencing.token");
     String checkerPath = path(guard, "fencing.checked-by");
+    // The token is not asked ahead of need if the files already show it.
     if (context.isWanted(tokenPath)
-        || (condition != null && isUnknown(guard, context, tokenPath))) {
+        || (condition != null && isTokenUnknown(guard, context, tokenPath))) {
       QuestionContext.Draft draft =
           context
               .field(
@@ -140,7 +151,7 @@ final class LockQuestions {
     }
   }
 
-  private static boolean isUnknown(
+  private static boolean isTokenUnknown(
       MutualExclusionGuard guard, QuestionContext context, String tokenPath) {
     return context.isMissing(tokenPath) && guard.fact(Attributes.FENCING_TOKEN).value().isEmpty();
   }
@@ -163,6 +174,7 @@ final class LockQuestions {
                 .make());
       }
       boolean asksAboutTwoLeaders = context.isMissing(twoLeadersPath);
+      // Fencing is needed only if two leaders would corrupt data.
       addFencingFields(
           context,
           leader,
@@ -179,6 +191,7 @@ final class LockQuestions {
                 "leaders",
                 QuestionTopic.LEADERS,
                 "What happens if two leaders of " + names(askedGuards) + " are active for 30 s?",
+                // The rows of the advice table that need these answers.
                 List.of("fenced-leader", "plain-leader", "clocks"),
                 detectedFacts(askedGuards),
                 fields));

@@ -20,11 +20,12 @@ import java.util.stream.Collectors;
 /** Proposals for the partition plan and the consensus protocol, read from the failure analysis. */
 final class PartitionPlanProposals {
 
-  /** Further stores are only counted. */
+  /** The most stores that are named before a clause; further ones are only counted. */
   private static final int NAMES_MAX = 3;
 
   private final List<ReviewedStore> stores;
 
+  /** Ignores the stores that only development setups run, which are out of scope. */
   PartitionPlanProposals(List<ReviewedStore> stores) {
     this.stores = stores.stream().filter(ReviewedStore::isInScope).toList();
   }
@@ -40,17 +41,22 @@ final class PartitionPlanProposals {
             clauseOf
                 .apply(store)
                 .ifPresent(
-                    it ->
+                    clause ->
                         storesByClause
-                            .computeIfAbsent(it, unused -> new ArrayList<>())
+                            .computeIfAbsent(clause, unused -> new ArrayList<>())
                             .add(store.id())));
     return storesByClause.isEmpty()
         ? fallback
         : storesByClause.entrySet().stream()
-            .map(it -> SharedPhrases.some(it.getValue(), NAMES_MAX) + ": " + it.getKey())
+            .map(
+                clauseAndStores ->
+                    SharedPhrases.some(clauseAndStores.getValue(), NAMES_MAX)
+                        + ": "
+                        + clauseAndStores.getKey())
             .collect(Collectors.joining("; "));
   }
 
+  /** Proposes how a partition is detected: as fast as each store replaces a failed member. */
   String detection() {
     return clauses(
         store ->
@@ -62,6 +68,7 @@ final class PartitionPlanProposals {
         "callers notice when their requests fail or time out");
   }
 
+  /** Proposes what happens during a partition, from the stores whose behavior the files show. */
   String during() {
     return clauses(
         store ->
@@ -94,15 +101,16 @@ final class PartitionPlanProposals {
             store ->
                 store.cluster().technology().flatMap(Technology::consensus).stream()
                     .map(it -> it.protocol().name().toLowerCase(Locale.ROOT))
+                    // These are also choices of the question, so they can be proposed by name.
                     .filter(List.of("raft", "zab", "paxos")::contains)
                     .map(
-                        word ->
+                        protocolName ->
                             new Question.Proposal(
-                                word, "it comes with " + store.cluster().product())))
+                                protocolName, "it comes with " + store.cluster().product())))
         .findFirst();
   }
 
-  /** The replication style of a store; empty if its family is unknown. */
+  /** The replication style of a store; empty if its mechanism is unknown or implies no style. */
   Optional<String> style(String id) {
     return stores.stream()
         .filter(store -> store.id().equals(id))

@@ -12,7 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks the remaining decisions on one screen, with proposals from the answers and the catalog. */
+/**
+ * Asks the remaining decisions on one screen, with proposals from the answers and the catalog. Each
+ * decision has a dotted path in the design record, and is asked if it is <em>wanted</em>: a rule
+ * waits for it, or its answer must be given again. The <em>safe</em> value of a field is assumed if
+ * the user does not know the answer.
+ */
 final class PartitionPlanQuestions {
   private PartitionPlanQuestions() {}
 
@@ -40,8 +45,9 @@ final class PartitionPlanQuestions {
                     proposals
                         .style(store.id())
                         .map(
-                            it ->
-                                new Proposal(it, "that is how " + store.product() + " replicates")))
+                            style ->
+                                new Proposal(
+                                    style, "that is how " + store.product() + " replicates")))
                 .safe(proposals.style(store.id()).orElse("single-leader"))
                 .make());
       }
@@ -75,6 +81,7 @@ final class PartitionPlanQuestions {
         "after a partition",
         "How are differences found and reconciled?",
         proposals.after(
+            // Selects the stores for which the user chose to accept writes on both sides.
             store ->
                 store
                     .fact(Attributes.PARTITION)
@@ -83,6 +90,7 @@ final class PartitionPlanQuestions {
     if (fields.isEmpty()) {
       return List.of();
     }
+    // The recommendations for which the user has not recorded another choice.
     List<Recommendation> advice =
         DecisionTable.of(context.context()).stream()
             .filter(
@@ -97,12 +105,13 @@ final class PartitionPlanQuestions {
             QuestionTopic.PLAN,
             "Do you accept these proposals for the rest of the design?",
             context.rules(fields),
-            List.of(),
-            List.of(),
+            /* rows= */ List.of(),
+            /* detected= */ List.of(),
             fields,
             advice));
   }
 
+  /** A field in which the user accepts a recommendation or replaces it. */
   private static QuestionField choice(QuestionContext context, Recommendation recommendation) {
     return context
         .field(
@@ -154,13 +163,13 @@ final class PartitionPlanQuestions {
       String path,
       String label,
       String question,
-      String drafted) {
+      String proposedText) {
     if (context.isWanted(path)) {
       fields.add(
           context
               .field(path, label, question)
-              .propose(new Proposal(drafted, "drafted from the failure analysis"))
-              .safe(drafted)
+              .propose(new Proposal(proposedText, "drafted from the failure analysis"))
+              .safe(proposedText)
               .make());
     }
   }

@@ -10,16 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A screen of the interview: one decision, for a group of subjects.
+ * A screen of the interview: one decision, for a group of subjects. A <em>path</em> is the dotted
+ * key at which the design record stores an answer.
  *
  * @param id unique in the interview: {@code cap orders}
  * @param sentence the question, with a question mark
  * @param rules names of the rules that wait for the answer, sorted
- * @param rows names of the rows of the decision table that wait for it
- * @param detected what the repository shows about it, with places
- * @param fields what may be said, at least one
- * @param advice what is recommended in a field, by the path of that field
- * @param consequences what happens today, and ways to answer all fields at once
+ * @param rows names of the rows of the decision table, which gives advice, that wait for the answer
+ * @param detected what the repository shows about it, with source locations
+ * @param fields the input fields, at least one
+ * @param advice the recommendations that some of the fields ask the user to accept or replace
+ * @param consequences what happens today, and options that answer all fields at once
  */
 public record Question(
     String id,
@@ -65,10 +66,11 @@ public record Question(
   }
 
   /**
-   * The same question without a proposal at these paths, where Enter now leaves the answer open.
+   * The same question without a proposal at these paths, so that Enter leaves those answers open.
    */
   public Question withoutProposals(Set<String> paths) {
     List<AnswerConsequences.Option> options = new ArrayList<>(consequences.options());
+    // The option that Enter takes must not set these paths either.
     if (!options.isEmpty()) {
       options.set(consequences.proposed(), options.get(consequences.proposed()).without(paths));
     }
@@ -79,6 +81,7 @@ public record Question(
   /**
    * An answer that the facts suggest.
    *
+   * @param value the answer as it would be typed
    * @param because why, as a clause
    */
   public record Proposal(String value, String because) {}

@@ -33,7 +33,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The input of questions: the review, and the answers that must be given again. */
+/**
+ * The input of questions: the review, and the answers that must be given again. Answers are
+ * <em>declared</em> in the design record, each at a dotted <em>path</em>. A <em>function</em> is
+ * something that users do, such as placing an order.
+ */
 final class QuestionContext {
 
   /** The detector that finds applications by their sources. */
@@ -41,10 +45,15 @@ final class QuestionContext {
 
   private final Review review;
   private final Design design;
+
+  /** The stores, locks and recorded answers of the deployments that are asked about. */
   private final DecisionContext context;
+
+  /** Tests whether the answer at a path must be given again. */
   private final Predicate<String> mustAskAgain;
+
   private final List<ReviewedStore> stores;
-  private final Map<String, DataClassFailureRisk> risksByData = new HashMap<>();
+  private final Map<String, DataClassFailureRisk> risksByDataClass = new HashMap<>();
 
   QuestionContext(Review review, Predicate<String> mustAskAgain) {
     this.review = review;
@@ -74,10 +83,10 @@ final class QuestionContext {
   }
 
   /** What failures do to a class of data. */
-  DataClassFailureRisk risk(String data) {
-    List<String> ids = context.storesOf(data).stream().map(Cluster::id).toList();
-    return risksByData.computeIfAbsent(
-        data,
+  DataClassFailureRisk risk(String dataClass) {
+    List<String> ids = context.storesOf(dataClass).stream().map(Cluster::id).toList();
+    return risksByDataClass.computeIfAbsent(
+        dataClass,
         unused ->
             new DataClassFailureRisk(stores.stream().filter(it -> ids.contains(it.id())).toList()));
   }
@@ -96,6 +105,8 @@ final class QuestionContext {
    */
   boolean isInternal(Cluster store) {
     List<String> users = context.usersOf(store.id());
+    // A coordination service that no application calls serves another product. A store is also
+    // internal if it holds only broker metadata, scheduler state or logs.
     boolean isUnusedCoordinator = users.isEmpty() && store.type() == ComponentType.COORDINATION;
     return isUnusedCoordinator
         || context.isInternalStore(store)
@@ -104,6 +115,8 @@ final class QuestionContext {
 
   /** Whether a component is made by the team, and not a ready-made product. */
   boolean isOwnCode(String id) {
+    // A store cluster is always a product. Another component is one if it was recognized as a known
+    // technology, unless the repository builds it.
     return context.cluster(id).isEmpty()
         && review
             .topology()
@@ -118,14 +131,17 @@ final class QuestionContext {
         .anyMatch(site -> site.detector().equals(SOURCES_DETECTOR));
   }
 
-  /** Whether nothing is declared there, or it has to be said again. */
+  /**
+   * Whether the path has neither a value nor entries below it, or its answer is outdated or must be
+   * given again.
+   */
   boolean isMissing(String path) {
     return mustAskAgain.test(path)
         || (review.declared().text(path).isEmpty() && review.declared().keys(path).isEmpty())
         || isStale(path);
   }
 
-  /** Whether a person has just said it. */
+  /** Whether the answer was given in this interview, rather than read from the design record. */
   boolean isFresh(String path) {
     return review
         .declared()
@@ -134,7 +150,10 @@ final class QuestionContext {
         .isPresent();
   }
 
-  /** Whether what it rested on has changed since; what was just said is fresh. */
+  /**
+   * Whether the design record marks the answer as outdated because the facts behind it changed. An
+   * answer from this interview never is.
+   */
   private boolean isStale(String path) {
     if (isFresh(path)) {
       return false;
@@ -146,12 +165,13 @@ final class QuestionContext {
         .anyMatch(markPath -> review.declared().text(markPath).isPresent());
   }
 
-  /** Whether a rule waits for it, or it has to be said again. */
+  /** Whether a rule waits for the answer, or an existing answer must be given again. */
   boolean isWanted(String path) {
     return decision(path).isPresent()
         || (isMissing(path) && review.declared().text(path).isPresent());
   }
 
+  /** The open decision at a path; empty if no rule waits for it. */
   Optional<OpenDecision> decision(String path) {
     return review.open().stream().filter(decision -> decision.path().equals(path)).findFirst();
   }
@@ -181,12 +201,15 @@ final class QuestionContext {
                             .technology()
                             .map(Technology::name)
                             .orElse(store.cluster().type().word())
-                        + store.size().map(size -> ", " + size).orElse(""))
+                        + store.size().map(sizeText -> ", " + sizeText).orElse(""))
                     .stream())
         .toList();
   }
 
-  /** The main place that shows a component. */
+  /**
+   * Describes a component, citing the main place that shows it, preferably in the environment that
+   * is asked about.
+   */
   Optional<SupportingFact> component(String id, String description) {
     return review
         .topology()
@@ -222,16 +245,27 @@ final class QuestionContext {
     return new Draft(paths, label, sentence);
   }
 
-  /** A field that is being made. */
+  /** A builder of a {@link QuestionField}. */
   final class Draft {
     private final List<String> paths;
+
+    /** The short name of the field on the screen. */
     private final String label;
+
+    /** The question that the field asks. */
     private final String sentence;
+
     private List<AnswerChoice> choices = List.of();
     private String example = "";
     private Optional<Proposal> proposal = Optional.empty();
+
+    /** The answer that is assumed if the user does not know; empty if there is none. */
     private String safe = "";
+
+    /** The answer to another field on which this one depends; empty if it is always asked. */
     private Optional<Condition> condition = Optional.empty();
+
+    /** Whether an answer is required, is optional, or replaces a recommendation. */
     private Role role = Role.NEEDED;
 
     private Draft(List<String> paths, String label, String sentence) {
@@ -311,7 +345,12 @@ final class QuestionContext {
     }
   }
 
-  /** A question with its waiting rules. */
+  /**
+   * Builds a question, and looks up the rules that wait for its fields.
+   *
+   * @param rows names of the rows of the decision table that wait for the answer
+   * @param detected what the repository shows about the question
+   */
   Question question(
       String id,
       QuestionTopic topic,
@@ -320,6 +359,13 @@ final class QuestionContext {
       List<SupportingFact> detected,
       List<QuestionField> fields) {
     return new Question(
-        id, topic, sentence, rules(fields), rows, detected, new ArrayList<>(fields), List.of());
+        id,
+        topic,
+        sentence,
+        rules(fields),
+        rows,
+        detected,
+        new ArrayList<>(fields),
+        /* advice= */ List.of());
   }
 }

@@ -7,15 +7,15 @@ import java.util.Optional;
 /**
  * One input field of a question.
  *
- * @param paths where the design record holds the answer; the same answer at each of them
+ * @param paths the dotted keys at which the design record holds the answer, the same at each
  * @param label what it is called on the screen, in a few words
  * @param sentence the question, with a question mark
  * @param choices every legal answer; empty where any text will do
  * @param example an answer as it may be typed
  * @param proposal an answer to confirm, never to take silently
- * @param safe what is assumed where nobody knows; empty where nothing can be
- * @param condition when it is asked at all
- * @param role what an answer to it is
+ * @param safe the answer that is assumed if the user does not know; empty if none can be
+ * @param condition the answer to another field that it depends on; empty if it is always asked
+ * @param role whether an answer is required, is optional, or replaces a recommendation
  */
 public record QuestionField(
     List<String> paths,
@@ -46,7 +46,7 @@ public record QuestionField(
     CHOICE
   }
 
-  /** Only where another field of the screen has one of these values. */
+  /** Asks a field only if the field at {@code path} on the same screen has one of these values. */
   public record Condition(String path, List<String> values) {
     public Condition {
       values = List.copyOf(values);

@@ -126,12 +126,13 @@ public enum QuestionTopic {
 
   private final String explanation;
 
+  /** The sections of the review, each selected by a command-line flag, that need this topic. */
   @SuppressWarnings("ImmutableEnumChecker") // made by List.of
-  private final List<ReviewSection> parts;
+  private final List<ReviewSection> reviewSections;
 
-  QuestionTopic(String explanation, ReviewSection... parts) {
+  QuestionTopic(String explanation, ReviewSection... reviewSections) {
     this.explanation = explanation;
-    this.parts = List.of(parts);
+    this.reviewSections = List.of(reviewSections);
   }
 
   /** Why it is asked, as sentences. */
@@ -144,7 +145,10 @@ public enum QuestionTopic {
     return this == CAP;
   }
 
-  /** Whether a person answers it on the screens before the first question. */
+  /**
+   * Whether it belongs to the opening screens, on which the user picks a deployment and confirms
+   * the map of what users do with the system.
+   */
   public boolean isAboutMap() {
     return this == DEPLOYMENT || this == MAP;
   }
@@ -154,6 +158,6 @@ public enum QuestionTopic {
    * stands for all sections.
    */
   public boolean isFor(List<ReviewSection> sections) {
-    return isGate() || sections.isEmpty() || sections.stream().anyMatch(parts::contains);
+    return isGate() || sections.isEmpty() || sections.stream().anyMatch(reviewSections::contains);
   }
 }

@@ -10,13 +10,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The questions that are open now, in the order in which they are asked. It is a function of the
- * review, so an answer opens or closes others by itself.
+ * The interview questions that are open, in the order in which they are asked. They are computed
+ * from the review, so an answer opens or closes other questions automatically. A <em>path</em> is
+ * the dotted key at which the design record stores an answer.
  */
 public final class Questionnaire {
   /** A person is asked no more questions than this; the last one proposes all other answers. */
   public static final int QUESTIONS_MAX = 8;
 
+  /** Each element returns the open questions of one topic. */
   private static final List<Function<QuestionContext, List<Question>>> FOR_EVERY_SYSTEM =
       List.of(
           MapQuestions::open,
@@ -55,11 +57,12 @@ public final class Questionnaire {
   public static List<Question> open(Review review, Predicate<String> mustAskAgain) {
     QuestionContext context = new QuestionContext(review, mustAskAgain);
     List<Question> questions = new ArrayList<>();
-    FOR_EVERY_SYSTEM.forEach(topic -> questions.addAll(topic.apply(context)));
+    FOR_EVERY_SYSTEM.forEach(questionsOfTopic -> questions.addAll(questionsOfTopic.apply(context)));
     if (!context.context().isDistributed()) {
       return questions;
     }
-    FOR_DISTRIBUTED_SYSTEMS.forEach(topic -> questions.addAll(topic.apply(context)));
+    FOR_DISTRIBUTED_SYSTEMS.forEach(
+        questionsOfTopic -> questions.addAll(questionsOfTopic.apply(context)));
     // A decision that a rule waits for, and that no topic asks about, gets a generic question.
     for (OpenDecision decision : review.open()) {
       if (questions.stream().noneMatch(question -> question.field(decision.path()).isPresent())
@@ -76,13 +79,18 @@ public final class Questionnaire {
    * @param isJustAnswered which paths were just answered
    */
   public static Map<String, String> accepted(Review review, Predicate<String> isJustAnswered) {
+    // Without accepted chaos experiments in the design record, there is nothing to complete.
     return review.declared().has("experiments")
         ? ChaosExperimentQuestions.details(
-            new QuestionContext(review, path -> false), isJustAnswered)
+            new QuestionContext(review, /* mustAskAgain= */ path -> false), isJustAnswered)
         : Map.of();
   }
 
-  /** The plan waits for the answers from which it is drafted, and functions replace operations. */
+  /**
+   * Whether a decision needs no generic question. The screen of the partition plan asks its own
+   * once the answers for its draft exist, and the questions about what users do replace the one
+   * about risky operations.
+   */
   private static boolean belongsToAnotherTopic(OpenDecision decision) {
     return PartitionPlanQuestions.covers(decision.path())
         || decision.attribute().equals(Attributes.OPERATIONS);

@@ -34,7 +34,7 @@ public sealed interface Reply {
   /**
    * An answer.
    *
-   * @param said by the path of the field
+   * @param said the entered values, by the path of their field in the design record
    */
   record Answered(Map<String, FieldValue> said) implements Reply {
     public Answered {
@@ -45,7 +45,9 @@ public sealed interface Reply {
   /**
    * A value of a field.
    *
-   * @param because why it is not what was recommended; empty where it is
+   * @param text the value as it is written to the design record
+   * @param how whether the value was typed, confirmed, assumed or implied
+   * @param because why it differs from the recommendation; empty if it does not
    */
   record FieldValue(String text, Provenance how, String because) {}
 

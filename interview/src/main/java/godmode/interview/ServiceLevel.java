@@ -15,7 +15,7 @@ import java.util.Map;
  * @param loss which acknowledged writes may be lost; unknown leaves that open
  * @param serves whether both sides of a partition accept writes
  * @param staleReads whether a read may miss the latest write
- * @param recent the RPO that stands for the loss of the latest writes
+ * @param recent the RPO, such as {@code 1m}, to record if the latest writes may be lost
  */
 record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads, String recent) {
   /** A level at which replication lag is all that may be lost. */
@@ -26,11 +26,12 @@ record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads,
   /**
    * The values by field name below {@code data.NAME}.
    *
-   * @param replicated whether the CAP choice is part of it
+   * @param replicated whether the data has replicas, without which CAP leaves nothing to choose
    */
   Map<String, String> values(boolean replicated) {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("survives", Integer.toString(failures));
+    // Data that may be lost entirely needs no RPO, and an unknown loss must not be recorded.
     if (loss == Loss.ALL) {
       values.put("disposable", "true");
     } else if (loss != Loss.UNKNOWN) {
@@ -44,7 +45,7 @@ record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads,
     return values;
   }
 
-  /** Such values in the terms that people look up. */
+  /** Describes a result of {@link #values} in standard terms, such as RPO, AP and CP. */
   static String terms(Map<String, String> values) {
     List<String> terms = new ArrayList<>();
     values.forEach(

@@ -18,32 +18,36 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One question for a class of data: this is what a failure does today; is that acceptable? It is
- * asked where replicas need a CAP choice, where no function reaches the stores, and for the whole
- * design where they can lose data.
+ * One question for a class of data, such as orders: this is what a failure does today; is that
+ * acceptable? It is asked if replicas need a CAP choice, if the stores can lose data, or if no
+ * question about a function (something that users do) covers their outage.
  */
 final class StoreQuestions {
+
+  /** The decisions about a class of data in the design record; "else" is the E of PACELC. */
   private static final List<String> FIELDS =
       List.of("survives", "rpo", "disposable", "reads", "partition", "else");
 
   private final QuestionContext context;
-  private final String data;
+  private final String dataClass;
   private final DataClassFailureRisk risk;
 
   /** Whether the CAP choice is open, which must be made before anything else. */
   private final boolean isGate;
 
+  /** Whether a CAP choice is open or recorded, which happens only for data with replicas. */
   private final boolean isReplicated;
 
-  private StoreQuestions(QuestionContext context, String data) {
+  private StoreQuestions(QuestionContext context, String dataClass) {
     this.context = context;
-    this.data = data;
-    this.risk = context.risk(data);
+    this.dataClass = dataClass;
+    this.risk = context.risk(dataClass);
+    // A path is wanted if a rule waits for it, or its answer must be given again.
     this.isGate = context.isWanted(path("reads")) || context.isWanted(path("partition"));
     this.isReplicated = isGate || context.review().declared().has(path("partition"));
   }
 
-  /** Those that the CAP gate waits for, the costliest risk first. */
+  /** The questions with an open CAP choice, the costliest risk first. */
   static List<Question> replicated(QuestionContext context) {
     return open(context, true);
   }
@@ -55,7 +59,7 @@ final class StoreQuestions {
 
   private static List<Question> open(QuestionContext context, boolean wantsGate) {
     return context.context().classes().stream()
-        .map(data -> new StoreQuestions(context, data))
+        .map(dataClass -> new StoreQuestions(context, dataClass))
         .filter(it -> it.isGate == wantsGate && it.isOpen())
         .sorted(
             Comparator.comparingInt((StoreQuestions it) -> it.risk.rank())
@@ -65,27 +69,32 @@ final class StoreQuestions {
   }
 
   private String path(String field) {
-    return DesignRecordKey.of("data.*." + field, data);
+    return DesignRecordKey.of("data.*." + field, dataClass);
   }
 
-  /** A record that has decided anything about the data is asked only for the CAP choice. */
+  /**
+   * Whether to ask. An open CAP choice is always asked. Otherwise the data must be in a real
+   * deployment, be more than a cache, and have no recorded decision. If questions about functions
+   * cover its outage, only a possible loss of data is left to ask about.
+   */
   private boolean isOpen() {
     return isGate
         || (risk.isInScope()
             && !isOnlyCache()
-            && (!isReached() || risk.provided().loss() != Loss.NONE)
+            && (!isOutageCovered() || risk.provided().loss() != Loss.NONE)
             && Stream.of("rpo", "disposable", "survives", "partition")
                 .allMatch(it -> context.isMissing(path(it))));
   }
 
-  /** The map has confirmed the role, and losing a cache needs no decision. */
+  /** Whether all stores have the role of a cache, whose loss needs no decision. */
   private boolean isOnlyCache() {
     return risk.stores().stream()
         .allMatch(
             it -> StoreRole.of(it.design(), it.cluster()).equals(Optional.of(StoreRole.CACHE)));
   }
 
-  private boolean isReached() {
+  /** Whether the questions about functions cover the outage of every store. */
+  private boolean isOutageCovered() {
     return risk.stores().stream().allMatch(it -> context.isReached(it.id()));
   }
 
@@ -95,17 +104,19 @@ final class StoreQuestions {
     String storeNames = SharedPhrases.some(stores.stream().map(Cluster::id).toList(), 3);
     return context
         .question(
-            "cap " + data,
+            "cap " + dataClass,
             isGate
                 ? QuestionTopic.CAP
-                : isReached() ? QuestionTopic.DURABILITY : QuestionTopic.STORES,
+                : isOutageCovered() ? QuestionTopic.DURABILITY : QuestionTopic.STORES,
             risk.isUnknown()
                 ? "What do you need from " + storeNames + "?"
                 : "Is that acceptable for " + storeNames + "?",
+            // The rows of the advice table that need this answer.
             List.of("one-copy", "invariant", "latest", "bounded"),
             context.brief(stores),
-            fields(stores.size() == 1 ? storeNames : data, storeNames, options.get(0).values()))
-        .with(new AnswerConsequences(risk.sentences(), options, 0));
+            fields(
+                stores.size() == 1 ? storeNames : dataClass, storeNames, options.get(0).values()))
+        .with(new AnswerConsequences(risk.sentences(), options, /* proposed= */ 0));
   }
 
   /**
@@ -114,6 +125,7 @@ final class StoreQuestions {
    */
   private List<Option> options() {
     ServiceLevel today = risk.provided();
+    // "serve" means that both sides of a partition accept writes.
     boolean mayServe = isReplicated && isPossible("serve");
     boolean servesToday = today.serves() && mayServe;
     List<Option> options = new ArrayList<>();
@@ -125,28 +137,37 @@ final class StoreQuestions {
         option(
             "durable",
             durableLabel(today.loss()),
-            new ServiceLevel(0, Loss.NONE, false, today.staleReads())));
+            new ServiceLevel(
+                /* failures= */ 0, Loss.NONE, /* serves= */ false, today.staleReads())));
     options.add(
         option(
             "available",
             "must stay up, may lose recent writes; needs failover",
-            new ServiceLevel(1, Loss.RECENT, false, true)));
+            new ServiceLevel(
+                /* failures= */ 1, Loss.RECENT, /* serves= */ false, /* staleReads= */ true)));
     options.add(
         option(
             "both",
             "must stay up and lose nothing; writes wait for a replica",
-            new ServiceLevel(1, Loss.NONE, false, risk.isSearch())));
+            // A search index shows writes with a delay, even with synchronous replicas.
+            new ServiceLevel(
+                /* failures= */ 1,
+                Loss.NONE,
+                /* serves= */ false,
+                /* staleReads= */ risk.isSearch())));
     options.add(
         option(
             "disposable",
             "may be down and lose everything",
-            new ServiceLevel(0, Loss.ALL, servesToday, true)));
+            new ServiceLevel(/* failures= */ 0, Loss.ALL, servesToday, /* staleReads= */ true)));
+    // Only stores without a leader are built to accept writes on both sides.
     if (mayServe && risk.isLeaderless()) {
       options.add(
           option(
               "always-on",
               "both sides of a partition write; needs conflict resolution",
-              new ServiceLevel(1, Loss.RECENT, true, true)));
+              new ServiceLevel(
+                  /* failures= */ 1, Loss.RECENT, /* serves= */ true, /* staleReads= */ true)));
     }
     return options;
   }
@@ -182,15 +203,17 @@ final class StoreQuestions {
   }
 
   /** Whether the stores can do that in a partition, whatever is decided about their reads. */
-  private boolean isPossible(String value) {
+  private boolean isPossible(String partitionChoice) {
     String partition = path("partition");
+    // The decision about reads is cleared. A conflict that names only the partition choice is one
+    // with the stores themselves, not with another answer.
     return context
         .context()
         .consistency()
-        .with(Map.of(partition, value, path("reads"), ""))
+        .with(Map.of(partition, partitionChoice, path("reads"), ""))
         .impossible()
         .stream()
-        .noneMatch(it -> it.paths().equals(List.of(partition)));
+        .noneMatch(conflict -> conflict.paths().equals(List.of(partition)));
   }
 
   /** The same decisions one by one, for answers files and for people who want other values. */

@@ -13,7 +13,10 @@ final class SystemContextQuestions {
 
   private SystemContextQuestions() {}
 
-  /** Asked once: the topology marks that it was. Only the topology has a proposal. */
+  /**
+   * Asks once: the other fields may stay empty, so a recorded topology (the regions in which the
+   * system runs) marks the question as answered.
+   */
   static List<Question> context(QuestionContext context) {
     if (!context.isMissing(TOPOLOGY)) {
       return List.of();
@@ -36,6 +39,7 @@ final class SystemContextQuestions {
                     .field(
                         TOLERANCE, "partitions", "Must it keep working during a network partition?")
                     .of(AnswerChoices.TOLERANCE))
+            // Only the fields that the design record does not answer are shown.
             .filter(draft -> context.isMissing(draft.path()))
             .map(draft -> draft.role(Role.OPTIONAL).make())
             .toList();
@@ -44,8 +48,8 @@ final class SystemContextQuestions {
             "context",
             QuestionTopic.CONTEXT,
             "What is " + system + " for, and where does it run?",
-            List.of(),
-            List.of(),
+            /* rows= */ List.of(),
+            /* detected= */ List.of(),
             fields));
   }
 }

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 
 /**
  * Asks about one <em>edge</em>, a connection between two components, of which the files do not show
- * whether the caller waits for it. It picks the edge on which the most outcomes for users depend.
+ * whether the caller waits for it. It picks the edge on which the most outcomes for users depend. A
+ * <em>function</em> is something that users do, such as placing an order. Its <em>need</em> for a
+ * component is uncertain if an unknown edge lies on the way, and a <em>step</em> is the arrival of
+ * its work at one component.
  */
 final class UnknownEdgeQuestions {
   private final QuestionContext context;
@@ -36,6 +39,8 @@ final class UnknownEdgeQuestions {
     DependencyGraph graph = DependencyGraph.of(context.design());
     this.partialStopPaths =
         context.behaviors().stream()
+            // Selects the functions whose need for the target is uncertain first of all because of
+            // this edge.
             .filter(
                 behavior ->
                     behavior
@@ -51,6 +56,7 @@ final class UnknownEdgeQuestions {
     DependencyGraph graph = DependencyGraph.of(context.design());
     Map<Edge, Integer> outcomeCountsByEdge = new LinkedHashMap<>();
     context.behaviors().stream()
+        // These are the components that each function cannot do without.
         .flatMap(it -> it.tradeOff().awaited().stream())
         .filter(need -> !need.certain())
         .flatMap(need -> firstUnknown(need.step(), graph).stream())
@@ -58,6 +64,7 @@ final class UnknownEdgeQuestions {
     return outcomeCountsByEdge.entrySet().stream()
         // The answer is stored in a comma-separated list, which cannot hold a name with a comma.
         .filter(it -> !it.getKey().target().contains(","))
+        // The user may already have recorded what callers do while the target is down.
         .filter(
             it ->
                 context.isMissing(
@@ -74,6 +81,7 @@ final class UnknownEdgeQuestions {
    */
   private static Optional<Edge> firstUnknown(Step step, DependencyGraph graph) {
     Step previous = step.previous();
+    // The entry point has no edge before it, and the way to a certain step has no unknown edge.
     if (previous == null || step.certain()) {
       return Optional.empty();
     }
@@ -87,6 +95,7 @@ final class UnknownEdgeQuestions {
                     .findFirst());
   }
 
+  /** Whether a component is a gateway or proxy through which requests reach their handler. */
   private static boolean passesRequestsOn(String component, DependencyGraph graph) {
     return graph.functions().stream()
         .flatMap(it -> it.starts().stream())
@@ -111,14 +120,15 @@ final class UnknownEdgeQuestions {
             "unknown edge",
             QuestionTopic.UNKNOWN_EDGE,
             "What happens to " + source + " while " + edge.target() + " is unreachable?",
-            List.of(),
+            /* rows= */ List.of(),
             edge.evidence().stream()
                 .limit(1)
                 .map(
-                    at ->
+                    location ->
                         new SupportingFact(
                             source + " uses " + edge.target(),
-                            new FactOrigin.Detected(at, "wiring", InferenceLevel.STATED)))
+                            new FactOrigin.Detected(
+                                location, /* detector= */ "wiring", InferenceLevel.STATED)))
                 .toList(),
             Stream.concat(
                     Stream.of(
@@ -132,9 +142,10 @@ final class UnknownEdgeQuestions {
                         field(EdgeType.STARTUP, "Which components does %s need only to start?")),
                     partialStopPaths.stream().map(this::partField))
                 .toList())
-        .with(new AnswerConsequences(List.of(), options, 0));
+        .with(new AnswerConsequences(/* today= */ List.of(), options, /* proposed= */ 0));
   }
 
+  /** Where the design record lists the targets to which the source has an edge of this type. */
   private String path(EdgeType type) {
     return DesignRecordKey.of("needs.*." + type, edge.source());
   }
@@ -142,6 +153,7 @@ final class UnknownEdgeQuestions {
   /** A list is replaced as a whole, so it repeats what the record says already. */
   private String withTarget(String path) {
     return Stream.concat(context.review().declared().list(path).stream(), Stream.of(edge.target()))
+        // The word "none" stands for an empty list, so it cannot stay beside a name.
         .filter(it -> !it.equals(DeclaredValues.NO_NEEDS))
         .distinct()
         .collect(Collectors.joining(", "));
@@ -155,7 +167,10 @@ final class UnknownEdgeQuestions {
         Map.of(path(type), withTarget(path(type))));
   }
 
-  /** An edge has no such type, so this answer is about the functions that pass it. */
+  /**
+   * The answer that only a part of the work fails. No edge type says that, so it is recorded for
+   * the functions that use the edge.
+   */
   private Option partly() {
     Map<String, String> values = new LinkedHashMap<>();
     partialStopPaths.forEach(it -> values.put(it, withTarget(it)));

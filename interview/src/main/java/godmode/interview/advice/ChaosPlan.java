@@ -37,8 +37,13 @@ public final class ChaosPlan {
   /** Experiments beyond this number are not drafted: a plan that nobody runs proves nothing. */
   private static final int EXPERIMENTS_MAX = 6;
 
+  /** The most self-hosted stores that get an experiment with a network partition. */
   private static final int ISOLATED_MAX = 2;
+
+  /** The most experiments on stores that a cloud provider runs. */
   private static final int MANAGED_MAX = 3;
+
+  /** The most client components that an experiment names. */
   private static final int USERS_SHOWN = 3;
 
   private final Design design;
@@ -59,9 +64,13 @@ public final class ChaosPlan {
   private List<Experiment> experiments() {
     List<Cluster> stores =
         design.clusters().stream()
+            // Internal stores hold no application data, only broker metadata, scheduler state or
+            // logs.
             .filter(store -> store.type().keepsState() && !decisions.isInternalStore(store))
+            // A topic that only forwards alarms has no clients in the system to observe.
             .filter(store -> !FailureModel.of(design, store).isAlarmTopic())
             .sorted(
+                // Stores on other platforms come last, because no command is known for them.
                 Comparator.comparing((Cluster store) -> isOn(Platform.OTHER, store.id()))
                     .thenComparing(this::rank)
                     .thenComparing(Cluster::id))
@@ -80,6 +89,7 @@ public final class ChaosPlan {
             slowLink().map(this::delay).stream(),
             lockHolder().map(this::pause).stream(),
             replicated.stream()
+                // Only Kubernetes has a command that skews the clock of one container.
                 .filter(store -> reliesOnClocks() && isOn(Platform.KUBERNETES, store.id()))
                 .limit(1)
                 .map(this::skew),
@@ -102,6 +112,7 @@ public final class ChaosPlan {
     return decisions.usersOf(store.id()).isEmpty() ? typeRank + 4 : typeRank;
   }
 
+  /** Whether the user has answered a question about clocks, or timestamps resolve conflicts. */
   private boolean reliesOnClocks() {
     return decisions.text("clocks.synchronised").isPresent()
         || decisions.classes().stream()
@@ -109,10 +120,12 @@ public final class ChaosPlan {
             .anyMatch(ConflictStrategy.LAST_WRITER_WINS::equals);
   }
 
+  /** A component that uses a leader election or a lock. */
   private Optional<String> lockHolder() {
     return Stream.of(MutualExclusionKind.LEADER, MutualExclusionKind.LOCK)
         .flatMap(kind -> decisions.guards(kind).stream())
         .map(MutualExclusionGuard::owner)
+        // The owner is empty if only the design record names the lock.
         .filter(owner -> !owner.isEmpty())
         .findFirst();
   }
@@ -120,6 +133,8 @@ public final class ChaosPlan {
   /** The link to delay: preferably a call, to a target for which there is a command. */
   private Optional<DependencyLink> slowLink() {
     return design.links().stream()
+        // The source must be an application that waits for a call or a query, and the target a
+        // container: neither a person nor a managed service can be delayed.
         .filter(link -> link.kind() == ConnectionKind.CALL || link.kind() == ConnectionKind.DATA)
         .filter(link -> type(link.source()) == ComponentType.SERVICE)
         .filter(link -> type(link.target()) != ComponentType.USER)
@@ -130,6 +145,7 @@ public final class ChaosPlan {
                 .thenComparing(DependencyLink::id));
   }
 
+  /** The type of a component; an unknown one counts as a person, so that it gets no experiment. */
   private ComponentType type(String id) {
     return topology.component(id).map(Component::type).orElse(ComponentType.USER);
   }
@@ -150,6 +166,7 @@ public final class ChaosPlan {
             .map(ChaosPlan::platform)
             .or(() -> component.map(this::platform))
             .orElse(Platform.OTHER);
+    // A component that lists no members is its own only container.
     List<String> members =
         component.map(Component::members).filter(it -> !it.isEmpty()).orElse(List.of(id));
     return new Target(
@@ -167,22 +184,31 @@ public final class ChaosPlan {
 
   /** The kind of file that deploys a component, where no fact names its orchestrator. */
   private Platform platform(Component component) {
-    List<SourceFileKind> files =
+    List<SourceFileKind> deployingFileKinds =
         component.platforms().getOrDefault(design.environment().base(), List.of());
-    if (files.contains(SourceFileKind.CLUSTER)) {
+    // CLUSTER stands for Kubernetes manifests, charts and operator resources.
+    if (deployingFileKinds.contains(SourceFileKind.CLUSTER)) {
       return Platform.KUBERNETES;
     }
-    return files.contains(SourceFileKind.COMPOSE) ? Platform.COMPOSE : Platform.OTHER;
+    return deployingFileKinds.contains(SourceFileKind.COMPOSE) ? Platform.COMPOSE : Platform.OTHER;
   }
 
+  /**
+   * Builds an experiment that injects a fault into a container of the component {@code id}.
+   *
+   * @param seconds how long the fault lasts
+   * @param observe what to watch during the experiment
+   * @param mustHold the expected result
+   */
   private Experiment onContainer(
       Fault fault, String name, String id, int seconds, String observe, String mustHold) {
     Target target = target(id);
     Optional<String> command = ContainerFaultCommands.of(fault, target, seconds);
     return new Experiment(
-        fault, name, target, command, seconds, observe, mustHold, Optional.empty());
+        fault, name, target, command, seconds, observe, mustHold, /* warning= */ Optional.empty());
   }
 
+  /** The expected result of a partition, by the CAP choice that the user made for the data. */
   private String duringPartition(Cluster store) {
     return switch (decisions
         .of(store.dataClass(), Attributes.PARTITION)
@@ -198,7 +224,7 @@ public final class ChaosPlan {
         Fault.PARTITION,
         "isolate the leader of " + store.id() + " from its copies",
         store.id(),
-        60,
+        /* seconds= */ 60,
         "acknowledged writes compared with the stored ones; time until there is a leader again",
         duringPartition(store));
   }
@@ -208,14 +234,17 @@ public final class ChaosPlan {
         Fault.ONE_WAY,
         "let one member of " + store.id() + " hear the others and not be heard",
         store.id(),
-        60,
+        /* seconds= */ 60,
         "number of leader elections; whether there are two leaders",
         duringPartition(store));
   }
 
   private Experiment kill(Cluster store) {
     return outage(
-        store, Fault.KILL, "kill", ContainerFaultCommands.of(Fault.KILL, target(store.id()), 60));
+        store,
+        Fault.KILL,
+        "kill",
+        ContainerFaultCommands.of(Fault.KILL, target(store.id()), /* seconds= */ 60));
   }
 
   /** A provider refuses its failover command for a store that has no standby. */
@@ -238,7 +267,7 @@ public final class ChaosPlan {
   }
 
   private Experiment outage(Cluster store, Fault fault, String verb, Optional<String> command) {
-    String recovered =
+    String expectedRecovery =
         decisions
             .text("data", store.dataClass(), "rto")
             .map(time -> "back within " + time)
@@ -249,15 +278,18 @@ public final class ChaosPlan {
         verb + " " + store.id() + " while clients write",
         target(store.id()),
         command,
-        60,
+        /* seconds= */ 60,
         "errors and queues in "
             + (users.isEmpty() ? "its clients" : String.join(", ", users))
             + "; acknowledged writes",
-        recovered + "; no acknowledged write is lost beyond the RPO",
+        expectedRecovery + "; no acknowledged write is lost beyond the RPO",
         dataLoss(store, fault));
   }
 
-  /** Deleting a pod discards all that is not on a volume; anything else, only the memory. */
+  /**
+   * A warning if the fault destroys the data of the store. Deleting a pod discards all that is not
+   * on a volume; killing anything else discards only the memory.
+   */
   private Optional<String> dataLoss(Cluster store, Fault fault) {
     StoreAnalysis analysis = FailureModel.of(design, store);
     boolean isPod = isOn(Platform.KUBERNETES, store.id());
@@ -290,7 +322,7 @@ public final class ChaosPlan {
         Fault.DELAY,
         "delay " + link.target() + " by 500 ms ± 200 ms",
         link.target(),
-        120,
+        /* seconds= */ 120,
         "latency, threads and retries of " + link.source(),
         link.source() + " responds within its timeout, and its other calls are not slower");
   }
@@ -300,7 +332,7 @@ public final class ChaosPlan {
         Fault.PAUSE,
         "pause " + owner + " for 40 s while it holds the lock",
         owner,
-        40,
+        /* seconds= */ 40,
         "which instance takes over; writes of the stale holder when it resumes",
         "writes of the stale holder are rejected or have no effect");
   }
@@ -310,7 +342,7 @@ public final class ChaosPlan {
         Fault.SKEW,
         "set the clock of one member of " + store.id() + " 30 s ahead",
         store.id(),
-        120,
+        /* seconds= */ 120,
         "which of two writes wins that are one second apart",
         "the later write wins, or both are kept");
   }

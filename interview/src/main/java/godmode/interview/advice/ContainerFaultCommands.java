@@ -18,21 +18,27 @@ final class ContainerFaultCommands {
 
   /** Containers of one host share its clock, so none can be skewed. */
   private static Optional<String> compose(Experiment.Fault fault, String service, int seconds) {
-    String pause = "; sleep " + seconds + "; ";
+    String sleepCommand = "; sleep " + seconds + "; ";
     String dropAllTraffic = "iptables -I INPUT ! -i lo -j DROP; iptables -I OUTPUT ! -o lo -j DROP";
     String netem = "tc qdisc add dev eth0 root netem ";
-    String undoNetem = pause + "tc qdisc del dev eth0 root";
+    String undoNetem = sleepCommand + "tc qdisc del dev eth0 root";
     return switch (fault) {
       // "-D" deletes the rules that "-I" inserted.
       case PARTITION ->
-          inNetworkOf(service, dropAllTraffic + pause + dropAllTraffic.replace(" -I ", " -D "));
+          inNetworkOf(
+              service, dropAllTraffic + sleepCommand + dropAllTraffic.replace(" -I ", " -D "));
       case ONE_WAY -> inNetworkOf(service, netem + "loss 100%" + undoNetem);
       case DELAY -> inNetworkOf(service, netem + "delay 500ms 200ms" + undoNetem);
       case KILL ->
-          Optional.of("docker compose kill " + service + pause + "docker compose start " + service);
+          Optional.of(
+              "docker compose kill " + service + sleepCommand + "docker compose start " + service);
       case PAUSE ->
           Optional.of(
-              "docker compose pause " + service + pause + "docker compose unpause " + service);
+              "docker compose pause "
+                  + service
+                  + sleepCommand
+                  + "docker compose unpause "
+                  + service);
       case SKEW, FAILOVER, RESTART, UNREACHABLE -> Optional.empty();
     };
   }
@@ -46,26 +52,27 @@ final class ContainerFaultCommands {
             + "'");
   }
 
-  private static Optional<String> kubernetes(Experiment.Fault fault, String app, int seconds) {
+  private static Optional<String> kubernetes(Experiment.Fault fault, String appLabel, int seconds) {
     return switch (fault) {
       case PARTITION ->
-          chaosMesh("NetworkChaos", app, seconds, "action: partition, direction: both");
-      case ONE_WAY -> chaosMesh("NetworkChaos", app, seconds, "action: partition, direction: to");
+          chaosMesh("NetworkChaos", appLabel, seconds, "action: partition, direction: both");
+      case ONE_WAY ->
+          chaosMesh("NetworkChaos", appLabel, seconds, "action: partition, direction: to");
       case DELAY ->
           chaosMesh(
               "NetworkChaos",
-              app,
+              appLabel,
               seconds,
               "action: delay, delay: {latency: 500ms, jitter: 200ms}");
-      case KILL -> chaosMesh("PodChaos", app, seconds, "action: pod-kill, gracePeriod: 0");
-      case PAUSE -> chaosMesh("PodChaos", app, seconds, "action: pod-failure");
-      case SKEW -> chaosMesh("TimeChaos", app, seconds, "timeOffset: 30s");
+      case KILL -> chaosMesh("PodChaos", appLabel, seconds, "action: pod-kill, gracePeriod: 0");
+      case PAUSE -> chaosMesh("PodChaos", appLabel, seconds, "action: pod-failure");
+      case SKEW -> chaosMesh("TimeChaos", appLabel, seconds, "timeOffset: 30s");
       case FAILOVER, RESTART, UNREACHABLE -> Optional.empty();
     };
   }
 
   private static Optional<String> chaosMesh(
-      String kind, String app, int seconds, String specFields) {
+      String kind, String appLabel, int seconds, String specFields) {
     return Optional.of(
         """
         kubectl apply -f - <<'EOF'
@@ -74,7 +81,7 @@ final class ContainerFaultCommands {
         metadata: {name: godmode-%s}
         spec: {mode: one, selector: {labelSelectors: {app: %s}}, duration: %ss, %s}
         EOF"""
-            .formatted(kind, app.toLowerCase(Locale.ROOT), app, seconds, specFields));
+            .formatted(kind, appLabel.toLowerCase(Locale.ROOT), appLabel, seconds, specFields));
   }
 
   /** A name inside a command: in quotes unless it is made of letters, digits and {@code ._-}. */
