@@ -17,7 +17,10 @@ import java.util.List;
 public final class AcceptedFindingsFile {
   private static final ValueSchema TEXT = new Text();
 
-  /** The fields of the file, which is a list; {@code #} stands for the index of an item. */
+  /**
+   * The fields of the file, which is a list; {@code #} stands for the index of an item. A {@code
+   * row} is an optional field.
+   */
   private static final FileSchema SHAPE =
       new FileSchema(
           List.of(
@@ -56,6 +59,7 @@ public final class AcceptedFindingsFile {
         ValidatingReader.read(file, text, SHAPE, /* isCompleteFile= */ true);
     DeclaredValues declared = read.declarations();
     List<Acceptance> acceptances = new ArrayList<>();
+    // The empty path is the top level of the file, whose keys are the indexes of the list.
     for (String index : declared.keys("")) {
       boolean isValid =
           read.problems().stream().noneMatch(problem -> problem.path().startsWith(index + "."));

@@ -26,6 +26,11 @@ public final class AnswersTemplate {
     final Map<String, Node> below = new LinkedHashMap<>();
 
     final List<String> comments = new ArrayList<>();
+
+    /**
+     * The YAML text of a value; empty for a node with children, or for an entry that is only a
+     * name.
+     */
     String value = "";
   }
 
@@ -37,6 +42,7 @@ public final class AnswersTemplate {
   }
 
   private String print(String system, List<Question> questions) {
+    // The empty margin starts the comment in the first column.
     comment(
         "",
         "The open questions of "
@@ -82,6 +88,7 @@ public final class AnswersTemplate {
   }
 
   private static String example(QuestionField field) {
+    // A field with choices but no example of its own shows its first choice.
     return field.example().isEmpty() && !field.choices().isEmpty()
         ? field.choices().get(0).value()
         : field.example();
@@ -97,6 +104,7 @@ public final class AnswersTemplate {
   }
 
   private void print(Node node, String indent) {
+    // The children of a list are named by their indexes.
     boolean isList = node.below.keySet().stream().allMatch(name -> name.matches("\\d+"));
     node.below.forEach(
         (name, child) -> {
@@ -104,6 +112,7 @@ public final class AnswersTemplate {
           String key = isList ? "- " : YamlScalarWriter.key(name) + ":";
           if (child.below.isEmpty()) {
             out.append(indent).append('#').append(key).append(isList ? "" : " ");
+            // An entry that is only a name, such as an operation, is written as an empty mapping.
             out.append(child.value.isEmpty() ? "{}" : child.value).append('\n');
           } else if (isList) {
             printListItem(child, indent);
@@ -126,6 +135,7 @@ public final class AnswersTemplate {
 
   /** The value as YAML: a number without quotes where the field is one. */
   private static String yamlValue(String path, String value) {
+    // An empty value stays empty, so that it is printed as {}. A path without a schema is a text.
     return DesignRecordSchema.kindAt(path)
         .map(schema -> value.isEmpty() ? value : YamlScalarWriter.value(schema, value))
         .orElseGet(() -> value.isEmpty() ? value : YamlScalarWriter.text(value));

@@ -115,6 +115,7 @@ public final class AtomicFile {
     try {
       writeBytes(contents, () -> {}, AtomicFile::replace);
     } catch (IOException failed) {
+      // Roll back: delete the files that are new, and restore those that were already replaced.
       for (Path file : contents.keySet()) {
         if (!oldContents.containsKey(file)) {
           Files.deleteIfExists(file);
@@ -276,10 +277,12 @@ public final class AtomicFile {
     Path stagedFile = folder.resolve("." + file.getFileName() + "." + writerId + ".tmp");
     Files.deleteIfExists(stagedFile); // left by a killed process of the same number
     Optional<Set<PosixFilePermission>> permissions = permissions(file);
+    // A staged file that is incomplete is removed again.
     boolean hasSucceeded = false;
     try {
       if (permissions.isPresent()) { // a copy has the owner, the group and the access control list
         Files.copy(file, stagedFile, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+        // The copy of a read-only file must be writable until it has its contents.
         Set<PosixFilePermission> writable = EnumSet.of(PosixFilePermission.OWNER_WRITE);
         writable.addAll(permissions.get());
         Files.setPosixFilePermissions(stagedFile, writable);
@@ -322,6 +325,8 @@ public final class AtomicFile {
         Matcher name = STAGED_FILE_NAME.matcher(String.valueOf(path.getFileName()));
         // A staged file whose process is alive is still being written.
         if (name.matches()
+            // Only the leftovers of the caller's files are removed, and never a link or folder of
+            // that name.
             && isTargetName.test(name.group(1))
             && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
             && ProcessHandle.of(Long.parseLong(name.group(2)))

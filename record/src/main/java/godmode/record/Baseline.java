@@ -19,7 +19,8 @@ import java.util.Locale;
  * so that branches which remove different findings merge cleanly.
  *
  * @param system the name of the system
- * @param unread how many places could not be read when it was written
+ * @param unread how many files or parts of files could not be analyzed when the baseline was
+ *     written
  * @param entries sorted, each once
  */
 public record Baseline(String system, int unread, List<Entry> entries) {
@@ -48,6 +49,10 @@ public record Baseline(String system, int unread, List<Entry> entries) {
   /**
    * One finding.
    *
+   * @param fingerprint the hash that identifies the finding across runs
+   * @param rule the name of the rule that reported it
+   * @param component the ID of the component that it is about
+   * @param subject the name of the lock, topic, operation or component that it is about
    * @param path the file it points at first; empty if it points at none
    */
   public record Entry(
@@ -168,7 +173,8 @@ public record Baseline(String system, int unread, List<Entry> entries) {
     name.codePoints()
         // A code point can take two chars, and the schema limits chars.
         .limit(Text.CHARS_MAX / 2)
-        // The "x" keeps a space from being rejected as a blank text.
+        // fix() is present if the schema rejects a text; the "x" keeps a space from being rejected
+        // as blank. A line break is replaced too, because an entry takes one line.
         .map(c -> new Text().fix("x" + Character.toString(c)).isPresent() || c == '\n' ? '?' : c)
         .forEach(out::appendCodePoint);
     return out.toString().strip();

@@ -28,20 +28,22 @@ import java.util.stream.Stream;
 /**
  * {@code .godmode/config.yaml}: what is reviewed, and how strictly.
  *
- * @param reviewed patterns of the only paths that are read; all where empty
+ * @param reviewed patterns of the only paths that are read; if there are none, all paths are read
  * @param ignored patterns of paths that are not read
  * @param environments which files belong to which environment; the first pattern that fits decides
  * @param severities the maximum severity, by rule name
  * @param failOn the lowest severity that gives exit code 1: {@code error}, {@code warning}, {@code
  *     info} or {@code never}
- * @param openQuestions whether open questions fail: {@code allow} or {@code fail}
+ * @param openQuestions whether unanswered design questions fail the run: {@code allow} or {@code
+ *     fail}
  * @param baseline the file with the known findings, relative to the reviewed directory
  * @param production the environments that are production, whatever their names
  * @param preview the names of rules that are shown although they are not stable
  * @param regressions the severity of a change that loses data or the tolerance of one failure
  * @param transitions the severity of a change that is dangerous to apply; without it, such a change
  *     fails no check
- * @param enforced the newer sources of facts whose findings can fail a check
+ * @param enforced the recently added kinds of analysis whose findings may fail a check; the others
+ *     only report, so that an upgrade of godmode breaks no pipeline
  */
 public record Config(
     List<String> reviewed,
@@ -143,7 +145,11 @@ public record Config(
     severities = Collections.unmodifiableSortedMap(new TreeMap<>(severities));
   }
 
-  /** Files of one environment. */
+  /**
+   * Files of one environment.
+   *
+   * @param files a pattern of paths, such as {@code deploy/prod/**}
+   */
   public record EnvironmentFiles(String files, Environment environment) {}
 
   /** The result of parsing the file. Settings with problems are omitted from the configuration. */
@@ -166,6 +172,7 @@ public record Config(
     for (String index : declared.keys("environments")) {
       Optional<String> files = declared.text("environments." + index + ".files");
       Optional<String> name = declared.text("environments." + index + ".name");
+      // An incomplete item is skipped; validation has already reported it.
       if (files.isPresent() && name.isPresent()) {
         environments.add(new EnvironmentFiles(files.get(), Environment.named(name.get())));
       }

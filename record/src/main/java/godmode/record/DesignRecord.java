@@ -31,9 +31,11 @@ public final class DesignRecord {
   /**
    * A text that was read.
    *
-   * @param declarations what could be used; all of it only if there are no problems
+   * @param declarations the valid values of the text, by path; all of them only if there are no
+   *     problems
    * @param problems everything that is wrong, in the order of the text
-   * @param notKnown where answers say that nobody knows, by path
+   * @param notKnown the locations at which an answers file says "not known", by the path of the
+   *     field
    * @param schema the version of the format that the text has
    */
   public record ReadResult(
@@ -53,7 +55,8 @@ public final class DesignRecord {
    * @param file what problems and origins call it
    */
   public static ReadResult read(String file, String text, Kind kind) {
-    // A record without a version is from before versions began; other texts are in today's format.
+    // A record without a version predates versions, and counts as version 0. A blank record has
+    // nothing to migrate, and other texts are in today's format.
     DesignRecordMigration migration =
         DesignRecordMigration.of(
             file, text, kind == Kind.RECORD && !text.isBlank() ? 0 : DesignRecordSchema.VERSION);
@@ -77,7 +80,9 @@ public final class DesignRecord {
 
   /** The text of a record in today's format; comments and order stay. A blank one stays blank. */
   public static String upgraded(String file, String text) {
-    return text.isBlank() ? text : DesignRecordMigration.of(file, text, 0).text();
+    return text.isBlank()
+        ? text
+        : DesignRecordMigration.of(file, text, /* defaultVersion= */ 0).text();
   }
 
   /**
@@ -86,6 +91,8 @@ public final class DesignRecord {
    */
   private static void checkDecidedKeys(
       DeclaredValues declarations, List<ValidationError> problems) {
+    // The section "decided" records who made each decision, under the path of its field. kindAt is
+    // empty for a path that names no field.
     for (String field : declarations.keys("decided")) {
       if (DesignRecordSchema.kindAt(field).isEmpty()
           && DesignRecordSchema.kindAt("data." + field).isEmpty()) {

@@ -38,6 +38,7 @@ record DesignRecordMigration(int from, String text, Optional<ValidationError> pr
     return of(file, text, defaultVersion, STEPS);
   }
 
+  /** Upgrades a text with the given migrations, of which the one at index n upgrades version n. */
   static DesignRecordMigration of(
       String file, String text, int defaultVersion, List<UnaryOperator<String>> steps) {
     int currentVersion = steps.size();
@@ -83,6 +84,8 @@ record DesignRecordMigration(int from, String text, Optional<ValidationError> pr
   private static String upgradeToVersion1(String text) {
     String upgraded = text;
     for (String name : decidedKeys(text)) {
+      // kindAt is present for a path that names a field, so such a key is valid only with the
+      // prefix.
       boolean lacksDataPrefix =
           DesignRecordSchema.kindAt(name).isEmpty()
               && DesignRecordSchema.kindAt("data." + name).isPresent();
@@ -95,6 +98,7 @@ record DesignRecordMigration(int from, String text, Optional<ValidationError> pr
     }
     return DesignRecordSchema.shape()
         .editor(upgraded)
+        // A scalar value has no list items.
         .set(List.of("schema"), new YamlEditor.Value("1", List.of()));
   }
 
@@ -116,7 +120,10 @@ record DesignRecordMigration(int from, String text, Optional<ValidationError> pr
     return names;
   }
 
-  /** Declarations of the new text with the places that they have in the old one. */
+  /**
+   * Moves the values of the upgraded text to their lines in the original, which is the file that
+   * the user sees.
+   */
   DeclaredValues placed(DeclaredValues declarations, String original) {
     if (original.equals(text)) {
       return declarations;

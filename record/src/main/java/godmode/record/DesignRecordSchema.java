@@ -416,6 +416,7 @@ public final class DesignRecordSchema {
     if (valueSchema.isEmpty()) {
       return Optional.of(unknownFieldMessage(path));
     }
+    // fix() is present if a text is invalid, and then says what to write instead.
     if (DesignRecordKey.split(path).stream().anyMatch(name -> TEXT.fix(name).isPresent())) {
       return Optional.of("a name between the dots is empty or not printable; write a name");
     }
@@ -438,6 +439,8 @@ public final class DesignRecordSchema {
   /** The closed list of legal values at a path; empty where there is none. */
   public static List<AnswerChoice> choices(String path) {
     ValueSchema schema = kindAt(path).orElse(TEXT);
+    // Reads also accepts a bound such as "stale-at-most: 5s", so it is no OneOf, but it has
+    // choices.
     if (schema instanceof Reads) {
       return AnswerChoices.READS;
     }
@@ -483,6 +486,7 @@ public final class DesignRecordSchema {
 
   /** What a value at a path must be. */
   static Optional<ValueSchema> kindAt(String path) {
+    // These two sections can also be given as one value: a list of the names of their entries.
     if (path.equals("operations")) {
       return Optional.of(OPERATIONS);
     }
@@ -493,6 +497,7 @@ public final class DesignRecordSchema {
   }
 
   private static String unknownFieldMessage(String path) {
+    // A known path that takes no value is a section, such as "system.latency".
     if (SHAPE.at(path).isPresent()) {
       return ValidationMessages.quote(path) + " is a group of fields; name one of them";
     }

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 public final class DesignRecordWriter {
 
   /**
-   * Matches the first item of a list of needs, such as {@code needs.api.waits.0}; group 1 is the
-   * path of the list.
+   * Matches the first item of a list of dependencies, such as {@code needs.api.waits.0} or a list
+   * below {@code functions.NAME.without}; group 1 is the path of the list.
    */
   private static final Pattern FIRST_NEED =
       Pattern.compile("((?:needs\\..+|functions\\..+\\.without)\\.[a-z-]+)\\.0");
@@ -44,24 +44,31 @@ public final class DesignRecordWriter {
           + DesignRecordSchema.VERSION
           + "\n";
 
+  /** Who is noted under {@code decided}; empty if no notes are written. */
   private final Optional<Author> author;
+
+  /** How each decision came about, by the path of its field. */
   private final Map<String, Note> notes;
+
+  /** Holds the current text; every edit replaces it with a new editor. */
   private YamlEditor editor;
 
   /**
    * Who answered.
    *
    * @param by a name or a team
+   * @param on the day of the answer
    */
   public record Author(String by, LocalDate on) {}
 
   /**
    * How a decision came about; what is empty is not written.
    *
-   * @param from a word of {@code decided.*.from}
-   * @param evidence what was seen, with places
-   * @param insteadOf what was recommended
-   * @param because why not that
+   * @param from the source of the value, such as {@code answered}, {@code detected} or {@code
+   *     assumed}
+   * @param evidence what was seen in the repository, with locations
+   * @param insteadOf the recommended value, if another one was chosen
+   * @param because why the recommendation was rejected
    */
   public record Note(String from, String evidence, String insteadOf, String because) {
     /** A person answered, and that is all. */
@@ -111,8 +118,9 @@ public final class DesignRecordWriter {
   }
 
   /**
-   * The text without the functions that cover {@link DeclaredFunction#DROPPED}, the lists of {@link
-   * DeclaredValues#NO_NEEDS}, and their origins.
+   * Removes the entries that a user has deleted by answering "none", and their notes under {@code
+   * decided}. These are functions (features that users see) that cover no route or service, and
+   * lists of a component's dependencies.
    */
   public static String withoutDroppedEntries(String text) {
     DesignRecordWriter writer = new DesignRecordWriter(text, Optional.empty(), Map.of());
@@ -144,6 +152,8 @@ public final class DesignRecordWriter {
   private void remove(List<String> names) {
     List<String> parent = names.subList(0, names.size() - 1);
     String path = parent.stream().map(DesignRecordKey::key).collect(Collectors.joining("."));
+    // If this is the parent's only entry, the parent is removed instead, so that no empty section
+    // stays.
     if (!parent.isEmpty()
         && DesignRecord.read("the record", editor.text(), Kind.PART)
                 .declarations()
@@ -174,6 +184,7 @@ public final class DesignRecordWriter {
                 values.put(path, value.text());
               } else if (value.text().isEmpty()) {
                 if (DesignRecordSchema.isEntries(parent)) {
+                  // The path is the section and then the name, as in operations.reserve-stock.
                   String entry = DesignRecordKey.split(path).get(1);
                   values.merge(parent, entry, (earlier, added) -> earlier + ", " + added);
                 }
@@ -204,7 +215,8 @@ public final class DesignRecordWriter {
       }
       Optional<String> oldValue = valueAt(path, expected);
       boolean changed = set(path, entry.getValue().strip(), expected);
-      // Confirming a stale decision renews its note, even if the value stays the same.
+      // Confirming a decision that was marked as outdated renews its note, even if the value stays
+      // the same. Only decisions get a note, and other values for which the caller supplied one.
       if ((changed || isStale(path)) && (notes.containsKey(path) || isDecision(path))) {
         author.ifPresent(who -> writeDecidedNote(path, who, oldValue));
       }
@@ -243,6 +255,8 @@ public final class DesignRecordWriter {
   /** Writes one value, and returns whether that changed anything. */
   private boolean set(String path, String value, Map<String, String> expected) {
     ValueSchema schema = DesignRecordSchema.kindAt(path).orElseThrow();
+    // A value of this schema lists the names of operations or experiments, each of which is an
+    // entry.
     if (schema instanceof Entries) {
       return add(path, value, expected);
     }
@@ -255,6 +269,7 @@ public final class DesignRecordWriter {
     write(
         DesignRecordKey.split(path),
         new YamlEditor.Value(YamlScalarWriter.value(schema, value), items));
+    // The new list replaces the old one, which may have had more items.
     expected
         .keySet()
         .removeIf(
@@ -268,6 +283,9 @@ public final class DesignRecordWriter {
     boolean changed = false;
     for (String item : TextList.split(value)) {
       for (Map.Entry<String, String> entry : DesignRecordSchema.expand(path, item).entrySet()) {
+        // Experiments are a list, so a new one needs the next index. An operation either has a
+        // value (its class of data), or is only a name, which is written as {} unless it exists
+        // already.
         if (path.equals("experiments")) {
           if (addExperiment(item, expected)) {
             changed = true;
@@ -342,6 +360,8 @@ public final class DesignRecordWriter {
   public static boolean isDecision(String path) {
     List<String> names = DesignRecordKey.split(path);
     for (Attribute<?> attribute : Attributes.all()) {
+      // attribute.record() is the path pattern of its field in the design record, such as
+      // data.*.reads.
       if (attribute.isDecision() && fits(List.of(attribute.record().split("\\.")), names)) {
         return true;
       }

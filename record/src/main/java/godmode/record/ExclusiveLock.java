@@ -28,7 +28,10 @@ public final class ExclusiveLock implements AutoCloseable {
 
   private final Semaphore permits;
   private final Path file;
+
+  /** The folder of the file, if it had to be created for this lock. */
   private final Optional<Path> createdFolder;
+
   private final FileChannel channel;
 
   private ExclusiveLock(
@@ -123,6 +126,8 @@ public final class ExclusiveLock implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (channel) {
+      // An empty file existed only to be locked, so it is removed with the folder that was made for
+      // it.
       if (channel.size() == 0) {
         Files.deleteIfExists(file);
         if (createdFolder.isPresent()) {
