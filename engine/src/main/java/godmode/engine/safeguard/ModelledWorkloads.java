@@ -55,7 +55,6 @@ final class ModelledWorkloads {
     /** Whether it is known to have at most one instance after the change. */
     boolean runsOnce() {
       // MEMBERS is the number of instances. An unknown number counts as several.
-
       return after.flatMap(it -> it.fact(Attributes.MEMBERS).value()).orElse(2) <= 1;
     }
 

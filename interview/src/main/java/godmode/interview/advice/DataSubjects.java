@@ -19,9 +19,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The facts about stores and classes of data that the table of advice reads. */
+/**
+ * Collects the subjects for which the catalog's table of advice gives recommendations: stores and
+ * classes of data. A class of data is a name for the stores that share their requirements. Each
+ * subject has named facts, which the table's rows test and insert into their texts. The context
+ * supplies the user's answers from the design record.
+ */
 final class DataSubjects {
-  private static final String STALE = "stale-at-most ";
+
+  /** The prefix of a read requirement that limits staleness, such as {@code stale-at-most 5s}. */
+  private static final String STALENESS_LIMIT_PREFIX = "stale-at-most ";
+
   private static final Set<ConsistencyLevel> NEED_CURRENT_DATA =
       Set.of(ConsistencyLevel.LINEARIZABLE, ConsistencyLevel.SEQUENTIAL);
 
@@ -35,36 +43,48 @@ final class DataSubjects {
   }
 
   Stream<AdviceSubject> reads() {
-    return context.classes().stream().flatMap(data -> Stream.of(replication(data), reads(data)));
+    return context.classes().stream()
+        .flatMap(dataClass -> Stream.of(replication(dataClass), reads(dataClass)));
   }
 
-  private AdviceSubject replication(String data) {
-    return dataClass("replication", data).withKnown("rto", context.text("data", data, "rto"));
+  private AdviceSubject replication(String dataClass) {
+    return subjectForData("replication", dataClass)
+        .withKnown("rto", context.text("data", dataClass, "rto"));
   }
 
-  private AdviceSubject reads(String data) {
-    Optional<String> reads = context.of(data, Attributes.READS);
-    List<String> operations =
+  private AdviceSubject reads(String dataClass) {
+    // The user's requirement is "latest", "any", or a limit on staleness.
+    Optional<String> readRequirement = context.of(dataClass, Attributes.READS);
+    List<String> operationsNeedingCurrentData =
         context.operations().stream()
-            .filter(operation -> operation.dataClass().equals(data) && needsCurrentData(operation))
+            .filter(
+                operation -> operation.dataClass().equals(dataClass) && needsCurrentData(operation))
             .map(BusinessOperation::id)
             .toList();
-    return dataClass("consistency", data)
-        .withIf(anyStore(data, context::mayBePartitioned), "replicas", "possible")
-        .withIf(anyStore(data, DataSubjects::clientsChooseReplica), "replica-chosen-by", "client")
-        .withIf(!operations.isEmpty(), "operations", String.join(", ", operations))
-        .withKnown("reads", reads)
+    return subjectForData("consistency", dataClass)
+        .withIf(anyStore(dataClass, context::mayBePartitioned), "replicas", "possible")
+        .withIf(
+            anyStore(dataClass, DataSubjects::clientsChooseReplica), "replica-chosen-by", "client")
+        .withIf(
+            !operationsNeedingCurrentData.isEmpty(),
+            "operations",
+            String.join(", ", operationsNeedingCurrentData))
+        .withKnown("reads", readRequirement)
         .withKnown(
             "staleness",
-            reads.filter(it -> it.startsWith(STALE)).map(it -> it.substring(STALE.length())));
+            readRequirement
+                .filter(it -> it.startsWith(STALENESS_LIMIT_PREFIX))
+                .map(it -> it.substring(STALENESS_LIMIT_PREFIX.length())));
   }
 
-  private AdviceSubject dataClass(String topic, String data) {
-    return new AdviceSubject(topic, data)
-        .withKnown("partition", context.of(data, Attributes.PARTITION))
+  private AdviceSubject subjectForData(String topic, String dataClass) {
+    return new AdviceSubject(topic, dataClass)
+        .withKnown("partition", context.of(dataClass, Attributes.PARTITION))
         .with(
             "stores",
-            context.storesOf(data).stream().map(Cluster::id).collect(Collectors.joining(", ")));
+            context.storesOf(dataClass).stream()
+                .map(Cluster::id)
+                .collect(Collectors.joining(", ")));
   }
 
   /** Consumers of a broker and clients of an object store do not choose the replica they read. */
@@ -83,21 +103,26 @@ final class DataSubjects {
   /** The data that both sides of a partition change, and then the clocks that it depends on. */
   Stream<AdviceSubject> conflicts() {
     List<String> conflictingData =
-        context.classes().stream().filter(data -> chooses(data, PartitionChoice.SERVE)).toList();
+        // SERVE means that both sides of a partition accept requests, so their writes can conflict.
+        context.classes().stream()
+            .filter(dataClass -> chooses(dataClass, PartitionChoice.SERVE))
+            .toList();
+    // The leases of leaders expire by the clock, and last-writer-wins compares timestamps.
     boolean needsClocks =
         !context.guards(MutualExclusionKind.LEADER).isEmpty()
             || conflictingData.stream()
-                .flatMap(data -> context.of(data, Attributes.CONFLICTS).stream())
+                .flatMap(dataClass -> context.of(dataClass, Attributes.CONFLICTS).stream())
                 .anyMatch(ConflictStrategy.LAST_WRITER_WINS::equals);
     return Stream.concat(
         conflictingData.stream()
             .map(
-                data ->
-                    new AdviceSubject("conflicts", data)
-                        .withKnown("strategy", context.of(data, Attributes.CONFLICTS))
+                dataClass ->
+                    new AdviceSubject("conflicts", dataClass)
+                        .withKnown("strategy", context.of(dataClass, Attributes.CONFLICTS))
                         .withKnown("clock-bound", context.text("clocks.bound"))),
         context.text("clocks.synchronised").stream()
-            .filter(clocks -> needsClocks && !clocks.equals("monitored"))
+            // Clocks whose offset already raises an alert need no advice.
+            .filter(synchronization -> needsClocks && !synchronization.equals("monitored"))
             .map(clocks -> new AdviceSubject("clocks", context.system()).with("clocks", clocks)));
   }
 
@@ -109,23 +134,28 @@ final class DataSubjects {
   }
 
   private AdviceSubject placement(Cluster store) {
+    // The failure domain is the unit whose loss the store must survive, such as a node or a zone.
     String domain = context.text("survives.domain").orElse("node");
-    Optional<Long> roundTrip =
+    Optional<Long> roundTripMillis =
         context
             .text("survives.round-trip")
             .flatMap(QuantityWithUnitParser::duration)
             .map(Duration::toMillis);
+    // Either the files of an environment or the user's list of zones can show that there are two.
     boolean hasTwoZones =
         context.every(store, Attributes.ZONES).contains(2)
             || context.declared().list("consensus.zones").size() == 2;
     int failures = context.failures();
     return new AdviceSubject("placement", store.id())
         .withKnown("product", store.technology().map(Technology::id))
+        // Two zones cannot keep a majority whichever of them fails. That matters only if the store
+        // must survive more than the loss of a node.
         .withIf(hasTwoZones && !domain.equals("node"), "sites", "two")
-        .withKnown("round-trip", roundTrip)
-        .withKnown("election-timeout", roundTrip.map(millis -> millis * ROUND_TRIPS))
+        .withKnown("round-trip", roundTripMillis)
+        .withKnown("election-timeout", roundTripMillis.map(millis -> millis * ROUND_TRIPS))
         .with("domain", domain)
         .with("spare", failures)
+        // A domain may hold only as many members as may fail together, but it needs room for one.
         .with("per-domain", Math.max(1, failures))
         .with("voters", 2 * failures + 1)
         .with("majority", failures + 1)
@@ -135,19 +165,26 @@ final class DataSubjects {
 
   Stream<AdviceSubject> durability() {
     return context.classes().stream()
-        .filter(data -> context.isReplicated(data) && !chooses(data, PartitionChoice.SINGLE_COPY))
+        // The advice concerns writes that are lost between replicas, so it does not apply if the
+        // user chose to keep a single copy.
+        .filter(
+            dataClass ->
+                context.isReplicated(dataClass) && !chooses(dataClass, PartitionChoice.SINGLE_COPY))
         .map(
-            data ->
-                new AdviceSubject("durability", data)
-                    .withKnown("rpo", context.text("data", data, "rpo"))
+            dataClass ->
+                new AdviceSubject("durability", dataClass)
+                    .withKnown("rpo", context.text("data", dataClass, "rpo"))
                     .withKnown(
                         "loss",
                         context
-                            .duration("data", data, "rpo")
+                            .duration("data", dataClass, "rpo")
+                            // The RPO is the period whose writes may be lost, so zero allows no
+                            // loss.
                             .map(it -> it.isZero() ? "none" : "some"))
-                    .withIf(anyStore(data, this::failsOver), "failover", FailoverMode.AUTOMATIC)
                     .withIf(
-                        anyStore(data, store -> store.type() == ComponentType.BROKER),
+                        anyStore(dataClass, this::failsOver), "failover", FailoverMode.AUTOMATIC)
+                    .withIf(
+                        anyStore(dataClass, store -> store.type() == ComponentType.BROKER),
                         "store-type",
                         "broker"));
   }
@@ -170,7 +207,11 @@ final class DataSubjects {
                 context.text("load.largest-key-share").flatMap(DataSubjects::usefulShards)));
   }
 
-  /** A share of 20 % leaves no use for more than five shards. */
+  /**
+   * Returns how many shards can share the load. A share of 20 % leaves no use for more than five.
+   *
+   * @param share the percentage of the load that goes to the busiest key, which cannot be split
+   */
   private static Optional<Integer> usefulShards(String share) {
     String number = share.replace("%", "").strip();
     // Accepts "20" and "12.5"; any other text gives no advice.
@@ -180,11 +221,11 @@ final class DataSubjects {
         : Optional.empty();
   }
 
-  private boolean chooses(String data, PartitionChoice choice) {
-    return context.of(data, Attributes.PARTITION).filter(choice::equals).isPresent();
+  private boolean chooses(String dataClass, PartitionChoice choice) {
+    return context.of(dataClass, Attributes.PARTITION).filter(choice::equals).isPresent();
   }
 
-  private boolean anyStore(String data, Predicate<Cluster> condition) {
-    return context.storesOf(data).stream().anyMatch(condition);
+  private boolean anyStore(String dataClass, Predicate<Cluster> condition) {
+    return context.storesOf(dataClass).stream().anyMatch(condition);
   }
 }

@@ -39,15 +39,26 @@ import java.util.TreeSet;
 public final class DecisionContext {
   private static final int FAILURES_DEFAULT = 1;
 
+  /** One design for each environment, such as staging or production. */
   private final List<Design> designs;
+
   private final DeclaredValues declared;
   private final Map<String, Cluster> clustersById = new TreeMap<>();
+
+  /** The stores that hold no application data; see {@link #isInternalStore}. */
   private final Set<String> internalStoreIds = new HashSet<>();
+
   private final SystemConsistency consistency;
+
+  /** The connections between components in all environments, each once. */
   private final List<DependencyLink> links;
+
   private final Map<String, List<DependencyLink>> linksBySource = new LinkedHashMap<>();
+
+  /** The outgoing connections, by the ID of the component that opens them. */
   private final Map<String, TreeSet<String>> callersByTarget = new LinkedHashMap<>();
 
+  /** Combines the designs of all environments with the user's answers. */
   public DecisionContext(List<Design> designs, DeclaredValues declared) {
     this.designs = List.copyOf(designs);
     this.declared = declared;
@@ -118,6 +129,7 @@ public final class DecisionContext {
     return List.copyOf(
         new TreeSet<>(
             clusters().stream()
+                // Only stores that keep application data have requirements to decide.
                 .filter(cluster -> cluster.type().keepsState() && !isInternalStore(cluster))
                 .map(Cluster::dataClass)
                 .toList()));
@@ -165,6 +177,7 @@ public final class DecisionContext {
    * Returns an attribute of a class of data: as declared, or else as known of one of its stores.
    */
   public <T> Optional<T> of(String dataClass, Attribute<T> attribute) {
+    // The attribute's path in the design record is "data.*.<field>", where * is the class of data.
     return text("data", dataClass, attribute.record().substring("data.*.".length()))
         .flatMap(attribute::parse)
         .or(
@@ -243,6 +256,7 @@ public final class DecisionContext {
 
   /** The brokers that a component publishes to, or may publish to, sorted. */
   public List<String> brokersOfService(String service) {
+    // A DEPENDENCY shows only the start order, so the component may publish to that broker.
     return targets(
         service, List.of(ConnectionKind.PUBLISH, ConnectionKind.DEPENDENCY), ComponentType.BROKER);
   }

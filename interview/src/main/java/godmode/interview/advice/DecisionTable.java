@@ -27,21 +27,22 @@ public final class DecisionTable {
 
   /** Returns all recommendations: first those about the data, then those about the services. */
   public static List<Recommendation> of(DecisionContext context) {
+    // All advice is about distributed systems, so any other system gets none.
     if (!context.isDistributed()) {
       return List.of();
     }
-    DataSubjects data = new DataSubjects(context);
-    ServiceSubjects services = new ServiceSubjects(context);
+    DataSubjects dataSubjects = new DataSubjects(context);
+    ServiceSubjects serviceSubjects = new ServiceSubjects(context);
     return Stream.of(
-            data.reads(),
-            data.conflicts(),
-            data.placement(),
-            data.durability(),
-            services.guards(),
-            services.dependencies(),
-            services.dualWrites(),
-            services.messages(),
-            data.sharding())
+            dataSubjects.reads(),
+            dataSubjects.conflicts(),
+            dataSubjects.placement(),
+            dataSubjects.durability(),
+            serviceSubjects.guards(),
+            serviceSubjects.dependencies(),
+            serviceSubjects.dualWrites(),
+            serviceSubjects.messages(),
+            dataSubjects.sharding())
         .flatMap(subjects -> subjects)
         .flatMap(subject -> recommendation(subject).stream())
         .toList();
@@ -49,6 +50,8 @@ public final class DecisionTable {
 
   private static Optional<Recommendation> recommendation(AdviceSubject subject) {
     return ROWS.stream()
+        // A row fits if the subject's facts meet all its conditions. The row's texts have
+        // placeholders for facts, which are then filled in.
         .filter(row -> row.topic().equals(subject.topic()) && row.advice().fits(subject.facts()))
         .findFirst()
         .map(

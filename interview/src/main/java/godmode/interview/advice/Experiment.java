@@ -6,7 +6,9 @@ import java.util.Optional;
 /**
  * A proposed chaos experiment.
  *
+ * @param fault the kind of fault that is injected
  * @param name what is done to the system; without a comma, as lists of names have commas
+ * @param target the component that is disturbed
  * @param command injects the fault and undoes it; empty if none is known for the platform
  * @param seconds how long the fault lasts
  * @param observe what to watch during the experiment
@@ -57,7 +59,9 @@ public record Experiment(
   /**
    * The component that is disturbed.
    *
-   * @param members its deployed parts, at least one; commands aim at the first
+   * @param id the ID of the component in the design
+   * @param members the names under which it is deployed, at least one; commands aim at the first
+   * @param platform what runs the component
    * @param service the name of the cloud service that runs it, if one does
    */
   public record Target(

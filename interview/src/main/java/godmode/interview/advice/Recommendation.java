@@ -29,7 +29,8 @@ public record Recommendation(
   /**
    * An alternative that was not chosen.
    *
-   * @param why as a clause
+   * @param what a description of the alternative
+   * @param why the reason against it, as a clause
    */
   public record Rejected(String what, String why) {}
 

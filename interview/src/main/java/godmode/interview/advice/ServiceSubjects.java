@@ -20,6 +20,7 @@ final class ServiceSubjects {
   }
 
   Stream<AdviceSubject> guards() {
+    // A scheduled job must run on one instance at a time, so it gets the same advice as a lock.
     return Stream.concat(
         Stream.of(MutualExclusionKind.LOCK, MutualExclusionKind.SCHEDULE)
             .flatMap(kind -> context.guards(kind).stream())
@@ -44,6 +45,8 @@ final class ServiceSubjects {
     List<String> databases = context.storesOfService(service);
     List<String> writeTargets =
         Stream.concat(databases.stream(), context.brokersOfService(service).stream()).toList();
+    // The texts of the advice name the databases and brokers that the service writes to: as a list,
+    // within a sentence, or by their number if there are several.
     return subjectFromRecord("transactions", "dual-writes", service, "after-crash")
         .withIf(databases.size() > 1, "databases", "several")
         .withIf(!writeTargets.isEmpty(), "places", String.join(", ", writeTargets))
@@ -67,10 +70,13 @@ final class ServiceSubjects {
   }
 
   /**
-   * Returns a subject whose facts are these fields of its entry in the design record.
+   * Returns a subject whose facts are these fields of its entry in the design record, the file that
+   * holds the user's answers.
    *
    * @param topic selects the rows of the table of advice
    * @param section the section of the design record that has the entry
+   * @param name the key of the entry, such as the ID of a lock or a broker
+   * @param fields the keys within the entry whose values become facts
    */
   private AdviceSubject subjectFromRecord(
       String topic, String section, String name, String... fields) {
