@@ -21,8 +21,10 @@ final class FileSchema {
   /**
    * One field.
    *
+   * @param path the keys that lead to it, joined by dots, such as {@code data.*.reads}
+   * @param schema what its value must look like
    * @param required whether the mapping that may hold it must
-   * @param meaning one clause for the JSON Schema
+   * @param meaning its description in the JSON Schema, as one clause
    */
   record Row(String path, ValueSchema schema, boolean required, String meaning) {
     List<String> names() {
@@ -35,9 +37,11 @@ final class FileSchema {
     YamlStyle style =
         new YamlStyle(
             /* indent= */ 2, /* indentsLists= */ true, /* json= */ false, YamlScalarWriter::key);
-    return new YamlEditor(text, LocatedYamlParser.read("", text).root(), new Shape(root), style);
+    return new YamlEditor(
+        text, LocatedYamlParser.read(/* fileName= */ "", text).root(), new Shape(root), style);
   }
 
+  /** Tells the YAML editor the structure and the key order below one node of the schema. */
   private record Shape(Spot spot) implements YamlShape {
     @Override
     public boolean isItem(String name) {
@@ -61,8 +65,13 @@ final class FileSchema {
   static final class Spot {
     private final Map<String, Spot> keys = new LinkedHashMap<>();
     // Each of these three lists holds at most one element, and serves as a mutable Optional.
+    // This is the child for "*", which describes every entry of a mapping with free names.
     private final List<Spot> anyNameChild = new ArrayList<>(1);
+
+    /** The child for "#", which describes every item of a list. */
     private final List<Spot> itemChild = new ArrayList<>(1);
+
+    /** The field whose path ends here, if this node is a value. */
     private final List<Row> row = new ArrayList<>(1);
 
     /** The fields with fixed names, in the order in which they are written. */
@@ -115,11 +124,11 @@ final class FileSchema {
           : keys.computeIfAbsent(name, unused -> new Spot());
     }
 
-    private static Spot elementOrCreate(List<Spot> holder) {
-      if (holder.isEmpty()) {
-        holder.add(new Spot());
+    private static Spot elementOrCreate(List<Spot> optionalSpot) {
+      if (optionalSpot.isEmpty()) {
+        optionalSpot.add(new Spot());
       }
-      return holder.get(0);
+      return optionalSpot.get(0);
     }
   }
 
@@ -168,6 +177,7 @@ final class FileSchema {
       if (pattern.size() == names.size()) {
         String candidate = "";
         for (int i = 0; i < names.size(); i++) {
+          // A wildcard takes over the user's name, so that only fixed keys count as typos.
           boolean isWildcard = pattern.get(i).equals("*") || pattern.get(i).equals("#");
           candidate =
               DesignRecordKey.below(

@@ -34,6 +34,7 @@ public final class JsonSchemaExporter {
    */
   private static final String NOT_KNOWN = "{\"const\": " + jsonString(Reply.DONT_KNOW) + "}";
 
+  /** Whether the schema is for an answers file, which holds part of a design record. */
   private final boolean isForAnswers;
 
   private JsonSchemaExporter(boolean isForAnswers) {
@@ -42,7 +43,7 @@ public final class JsonSchemaExporter {
 
   /** The schema as a document; the same bytes each time. */
   public static String print() {
-    return new JsonSchemaExporter(false)
+    return new JsonSchemaExporter(/* isForAnswers= */ false)
         .document("godmode design record", DesignRecordSchema.shape());
   }
 
@@ -51,7 +52,8 @@ public final class JsonSchemaExporter {
    * dont-know}.
    */
   public static String ofAnswers() {
-    return new JsonSchemaExporter(true).document("godmode answers", DesignRecordSchema.shape());
+    return new JsonSchemaExporter(/* isForAnswers= */ true)
+        .document("godmode answers", DesignRecordSchema.shape());
   }
 
   private String document(String title, FileSchema schema) {
@@ -60,7 +62,8 @@ public final class JsonSchemaExporter {
 
   /** The schema of {@code .godmode/config.yaml}; the same bytes each time. */
   public static String ofConfig() {
-    return new JsonSchemaExporter(false).document("godmode configuration", Config.shape());
+    return new JsonSchemaExporter(/* isForAnswers= */ false)
+        .document("godmode configuration", Config.shape());
   }
 
   /** The schema of {@code .godmode/accepted.yaml}; the same bytes each time. */
@@ -71,7 +74,7 @@ public final class JsonSchemaExporter {
                 Stream.of(
                     "\"type\": [\"array\", \"null\"]",
                     "\"items\": "
-                        + new JsonSchemaExporter(false)
+                        + new JsonSchemaExporter(/* isForAnswers= */ false)
                             .object(itemSpot, "  ", List.of(), "\"object\"")))
             .map(member -> "  " + member)
             .collect(Collectors.joining(",\n", "{\n", "\n}"))
@@ -85,6 +88,7 @@ public final class JsonSchemaExporter {
   }
 
   private String schemaOf(Spot spot, String indent) {
+    // Only a spot that holds a single value has a row, which describes that value.
     if (spot.row().isPresent()) {
       FileSchema.Row row = spot.row().get();
       String description = "{\"description\": " + jsonString(row.meaning()) + ", ";
@@ -113,20 +117,29 @@ public final class JsonSchemaExporter {
         && !row.path().matches("schema|system\\.name|decided\\..*|data\\.\\*\\.(reads|partition)");
   }
 
+  /**
+   * Returns the JSON Schema of a group of fields.
+   *
+   * @param indent the indent of the closing brace; empty for the top level of the document
+   * @param head the JSON members that come first, such as the title
+   * @param type the JSON value of the "type" member
+   */
   private String object(Spot spot, String indent, List<String> head, String type) {
     String innerIndent = indent + "  ";
     List<String> members = new ArrayList<>(head);
     members.add("\"type\": " + type);
     if (!spot.keys().isEmpty()) {
       List<String> fields = new ArrayList<>();
-      for (Map.Entry<String, Spot> key : spot.keys().entrySet()) {
-        String field = schemaOf(key.getValue(), innerIndent + "  ");
-        // An empty indent marks the top level, where a whole section of entries may be unknown.
+      for (Map.Entry<String, Spot> child : spot.keys().entrySet()) {
+        String field = schemaOf(child.getValue(), innerIndent + "  ");
+
+        // A section of entries, such as "operations", is answered with a list of names, so the
+        // answer can be dont-know. Such sections are at the top level, which an empty indent marks.
         boolean acceptsUnknown =
-            isForAnswers && DesignRecordSchema.isEntries(key.getKey()) && indent.isEmpty();
+            isForAnswers && DesignRecordSchema.isEntries(child.getKey()) && indent.isEmpty();
         String fieldSchema =
             acceptsUnknown ? "{\"anyOf\": [" + field + ", " + NOT_KNOWN + "]}" : field;
-        fields.add(innerIndent + "  " + jsonString(key.getKey()) + ": " + fieldSchema);
+        fields.add(innerIndent + "  " + jsonString(child.getKey()) + ": " + fieldSchema);
       }
       members.add("\"properties\": {\n" + String.join(",\n", fields) + "\n" + innerIndent + "}");
     }
@@ -157,6 +170,7 @@ public final class JsonSchemaExporter {
     if (schema instanceof OneOf oneOf) {
       return choices(oneOf.choices(), List.of("{\"type\": \"null\"}"), indent);
     }
+    // The freshness of reads is a plain word, or "stale-at-most" with a duration in two notations.
     if (schema instanceof Reads) {
       String boundAsMapping =
           "{\"type\": \"object\", \"properties\": {\"stale-at-most\": {\"type\": \"string\","
@@ -206,6 +220,7 @@ public final class JsonSchemaExporter {
     for (AnswerChoice choice : choices) {
       alternatives.add(
           "{\"const\": "
+              // The choices true and false are JSON booleans, not strings.
               + (choice.value().matches("true|false") ? choice.value() : jsonString(choice.value()))
               + ", \"description\": "
               + jsonString(choice.label())

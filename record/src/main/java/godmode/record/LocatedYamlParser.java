@@ -34,7 +34,7 @@ final class LocatedYamlParser {
   static final int NESTING_MAX = 32;
 
   /** Matches merge conflict markers. */
-  private static final Pattern CONFLICT = Pattern.compile("(?m)^<{7}(?= |$)");
+  private static final Pattern CONFLICT_MARKER = Pattern.compile("(?m)^<{7}(?= |$)");
 
   private LocatedYamlParser() {}
 
@@ -46,35 +46,35 @@ final class LocatedYamlParser {
    */
   record Tree(Optional<Node> root, List<ValidationError> problems) {}
 
-  static Tree read(String file, String text) {
+  static Tree read(String fileName, String text) {
     if (text.length() > CHARS_MAX) {
       return refused(
-          SourceLocation.startOf(file), "the file is larger than 5 MB; split it or shorten it");
+          SourceLocation.startOf(fileName), "the file is larger than 5 MB; split it or shorten it");
     }
-    Matcher conflict = CONFLICT.matcher(text);
+    Matcher conflict = CONFLICT_MARKER.matcher(text);
     if (conflict.find()) {
       int line =
           1 + (int) text.substring(0, conflict.start()).chars().filter(c -> c == '\n').count();
       return refused(
-          new SourceLocation(file, line, 1),
+          new SourceLocation(fileName, line, 1),
           "an unresolved merge conflict begins here; keep one side, or both, and remove the lines"
               + " with <<<<<<<, ======= and >>>>>>>");
     }
-    String yamlText = file.endsWith(".json") ? asYaml(text) : text;
+    String yamlText = fileName.endsWith(".json") ? asYaml(text) : text;
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(CHARS_MAX);
     // The library's limit is one higher, so that scan reports the nesting first, with its location.
     options.setNestingDepthLimit(NESTING_MAX + 1);
     try {
-      Optional<Tree> refused = scan(file, yamlText, options);
-      return refused.orElseGet(
+      Optional<Tree> refusal = scan(fileName, yamlText, options);
+      return refusal.orElseGet(
           () ->
               new Tree(
                   Optional.ofNullable(new Yaml(options).compose(new StringReader(yamlText))),
                   List.of()));
     } catch (MarkedYAMLException malformed) {
       Mark mark = malformed.getProblemMark();
-      SourceLocation at = mark == null ? SourceLocation.startOf(file) : place(file, mark);
+      SourceLocation at = mark == null ? SourceLocation.startOf(fileName) : place(fileName, mark);
       return refused(
           at,
           "this is no valid YAML: "
@@ -86,9 +86,10 @@ final class LocatedYamlParser {
               + (int)
                   yamlText.chars().limit(unprintable.getPosition()).filter(c -> c == '\n').count();
       return refused(
-          new SourceLocation(file, line, 1), "this line holds a control character; take it out");
+          new SourceLocation(fileName, line, 1),
+          "this line holds a control character; take it out");
     } catch (YAMLException e) {
-      return refused(SourceLocation.startOf(file), "this is no valid YAML: " + e.getMessage());
+      return refused(SourceLocation.startOf(fileName), "this is no valid YAML: " + e.getMessage());
     }
   }
 
@@ -112,6 +113,7 @@ final class LocatedYamlParser {
   }
 
   private static Tree refused(SourceLocation at, String message) {
+    // The field path is empty, because the problem concerns the whole file.
     return new Tree(Optional.empty(), List.of(new ValidationError(at, "", message)));
   }
 

@@ -15,7 +15,10 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /**
  * A schemaless YAML or JSON tree of fields, items and scalars, each with its location.
  *
- * @param text of a scalar; empty if there are fields or items
+ * @param at where the node starts in the file
+ * @param text the value of a scalar; empty if there are fields or items
+ * @param fields the children of a mapping, by key
+ * @param items the children of a list
  */
 public record LocatedYamlTree(
     SourceLocation at,
@@ -54,12 +57,14 @@ public record LocatedYamlTree(
     List<LocatedYamlTree> items = new ArrayList<>();
     if (node instanceof MappingNode mapping) {
       for (NodeTuple field : mapping.getValue()) {
-        SourceLocation place = LocatedYamlParser.place(file, field.getKeyNode().getStartMark());
+        SourceLocation keyLocation =
+            LocatedYamlParser.place(file, field.getKeyNode().getStartMark());
+        // A key that is itself a list or a mapping gets the empty name, and is rejected.
         String name = field.getKeyNode() instanceof ScalarNode key ? key.getValue() : "";
         if (name.isEmpty() || fields.containsKey(name)) {
           problems.add(
               new ValidationError(
-                  place,
+                  keyLocation,
                   name,
                   name.isEmpty()
                       ? "the name of a field is one word"

@@ -52,7 +52,8 @@ public record UserWrittenFile(String text, List<ValidationError> problems) {
   public static UserWrittenFile decode(byte[] bytes, String file) {
     Charset charset = hasUtf16Mark(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     CharBuffer decoded = CharBuffer.allocate(bytes.length);
-    CoderResult result = charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true);
+    CoderResult result =
+        charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, /* endOfInput= */ true);
     String text = decoded.flip().toString();
     if (result.isError()) {
       // Decoding stops at the bad byte, so the text so far gives its line.
@@ -76,6 +77,7 @@ public record UserWrittenFile(String text, List<ValidationError> problems) {
   }
 
   private static UserWrittenFile refused(SourceLocation at, String message) {
+    // The field path is empty, because the problem concerns the whole file.
     return new UserWrittenFile("", List.of(new ValidationError(at, "", message)));
   }
 }

@@ -45,9 +45,16 @@ final class ValidatingReader {
 
   private final String file;
   private final FileSchema schema;
+
+  /** False for a partial file, such as answers, which may omit required top-level fields. */
   private final boolean isCompleteFile;
+
+  /** Whether the text is an answers file, in which a field may have the value dont-know. */
   private final boolean allowsDontKnow;
+
+  /** The valid values that were read, by path. */
   private final Map<String, DeclaredValues.Declared> declared = new LinkedHashMap<>();
+
   private final List<ValidationError> problems = new ArrayList<>();
   private final Map<String, SourceLocation> dontKnowLocations = new LinkedHashMap<>();
 
@@ -75,7 +82,7 @@ final class ValidatingReader {
    * @param isCompleteFile whether the fields that a whole file must have at its top are required
    */
   static Read read(String file, String text, FileSchema schema, boolean isCompleteFile) {
-    return read(file, text, schema, isCompleteFile, false);
+    return read(file, text, schema, isCompleteFile, /* allowsDontKnow= */ false);
   }
 
   /**
@@ -89,6 +96,7 @@ final class ValidatingReader {
     if (tree.root().isPresent() && !isNull(tree.root().get())) {
       reader.readGroup(tree.root().get(), schema.root(), "");
     } else if (tree.problems().isEmpty() && isCompleteFile) {
+      // The file is valid YAML but empty, so it lacks every required field.
       reader.reportMissingFields(schema.root(), Set.of(), SourceLocation.startOf(file), "");
     }
     List<ValidationError> problems =
@@ -105,6 +113,7 @@ final class ValidatingReader {
     if (isNull(node)) {
       return;
     }
+    // dont-know can replace one value, but not a whole group of fields.
     if (allowsDontKnow
         && node instanceof ScalarNode scalar
         && Reply.isNotKnown(scalar.getValue())
@@ -112,6 +121,7 @@ final class ValidatingReader {
       dontKnowLocations.put(path, LocatedYamlParser.place(file, node.getStartMark()));
       return;
     }
+    // A spot has a kind, the schema of its value, unless it is a list or a group of fields.
     if (spot.kind().isPresent()) {
       readValue(node, spot.kind().get(), path);
     } else {
@@ -138,7 +148,8 @@ final class ValidatingReader {
   }
 
   /**
-   * An empty section of entries declares that there are none, which differs from leaving it out.
+   * Declares an empty section of entries, such as {@code operations: {}}. That says that there are
+   * none, which differs from leaving the section out.
    */
   private void declareIfEmpty(Node node, String path) {
     boolean isEmpty =
@@ -149,7 +160,7 @@ final class ValidatingReader {
     }
   }
 
-  private void readItems(Node node, Spot spot, String path) {
+  private void readItems(Node node, Spot itemSpot, String path) {
     if (!(node instanceof SequenceNode list)) {
       reportProblem(
           node,
@@ -160,9 +171,11 @@ final class ValidatingReader {
     int index = 0;
     for (Node item : list.getValue()) {
       String itemPath = DesignRecordKey.below(path, Integer.toString(index++));
-      spot.kind()
+      itemSpot
+          .kind()
           .ifPresentOrElse(
-              schema -> readValue(item, schema, itemPath), () -> readGroup(item, spot, itemPath));
+              schema -> readValue(item, schema, itemPath),
+              () -> readGroup(item, itemSpot, itemPath));
     }
   }
 
@@ -186,6 +199,7 @@ final class ValidatingReader {
             key, childPath, displayPath(childPath) + " is written twice; keep one of them");
       } else if (spot.below(name).isEmpty()) {
         reportProblem(key, childPath, unknownFieldMessage(name, spot, path));
+        // Names follow the rules for free text, and fix() returns advice only for an invalid one.
       } else if (!isSchemaField && new ValueSchema.Text().fix(name).isPresent()) {
         reportProblem(
             key,
@@ -208,8 +222,10 @@ final class ValidatingReader {
    * template whose fields are all comments also leaves names without values.
    */
   private void declareEntryWithoutFields(Node value, Spot parent, String name, String path) {
+    // An entry has a name that the user chose, and holds fields rather than a single value.
     boolean isEntry =
         !parent.keys().containsKey(name) && parent.any().flatMap(Spot::kind).isEmpty();
+    // Only answers files allow dont-know.
     boolean isEmpty =
         (isNull(value) && !allowsDontKnow)
             || (value instanceof MappingNode mapping && mapping.getValue().isEmpty());
@@ -240,6 +256,7 @@ final class ValidatingReader {
   private void readValue(Node node, ValueSchema schema, String path) {
     if (schema instanceof TextList || schema instanceof PathPatterns) {
       readList(node, schema, path);
+      // The freshness of reads is the only value that may be written as a mapping.
     } else if (schema instanceof Reads && node instanceof MappingNode mapping) {
       readStalenessBound(mapping, path);
     } else if (node instanceof ScalarNode scalar) {
@@ -252,19 +269,26 @@ final class ValidatingReader {
               + " is "
               + describeNode(node)
               + "; "
+              // The empty text is invalid, so the schema's advice for it says what to write.
               + schema.fix("").orElse("write one value"));
     }
   }
 
   private void readScalar(ScalarNode scalar, ValueSchema schema, String path) {
     String text = scalar.getValue();
-    Optional<String> fix = schema.fix(schema instanceof ValueSchema.Text ? text.strip() : text);
+    Optional<String> adviceIfInvalid =
+        schema.fix(schema instanceof ValueSchema.Text ? text.strip() : text);
     boolean expectsNumber = schema instanceof WholeNumber || schema instanceof Version;
-    if (fix.isPresent()) {
+    if (adviceIfInvalid.isPresent()) {
       reportProblem(
           scalar,
           path,
-          displayPath(path) + " is " + ValidationMessages.quote(text) + "; " + fix.get());
+          displayPath(path)
+              + " is "
+              + ValidationMessages.quote(text)
+              + "; "
+              + adviceIfInvalid.get());
+      // YAML reads a quoted number as text.
     } else if (expectsNumber && scalar.getScalarStyle() != ScalarStyle.PLAIN) {
       reportProblem(
           scalar, path, displayPath(path) + " is a text; write " + text + " without quotes");
@@ -313,8 +337,8 @@ final class ValidatingReader {
       reportProblem(mapping, path, displayPath(path) + " is a mapping with other fields" + fix);
       return;
     }
-    Optional<String> durationFix = new ValueSchema.Duration().fix(bound.getValue());
-    if (durationFix.isPresent()) {
+    Optional<String> adviceIfInvalid = new ValueSchema.Duration().fix(bound.getValue());
+    if (adviceIfInvalid.isPresent()) {
       String boundPath = path + "." + key.getValue();
       reportProblem(
           bound,
@@ -323,7 +347,7 @@ final class ValidatingReader {
               + " is "
               + ValidationMessages.quote(bound.getValue())
               + "; "
-              + durationFix.get());
+              + adviceIfInvalid.get());
     } else {
       declare(bound, path, key.getValue() + " " + bound.getValue());
     }
@@ -345,6 +369,7 @@ final class ValidatingReader {
   }
 
   private static String example(Spot spot) {
+    // The user chooses the names in such a group, so "orders" serves as an example.
     return spot.any().isPresent()
         ? "'orders: {…}'"
         : "'" + spot.keys().keySet().iterator().next() + ": …'";

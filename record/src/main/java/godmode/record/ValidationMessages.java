@@ -13,9 +13,9 @@ public final class ValidationMessages {
   /** Quotes a text, truncating it and removing control characters. */
   public static String quote(String text) {
     StringBuilder quoted = new StringBuilder("'");
-    int count = 0;
+    int codePointCount = 0;
     for (int c : text.codePoints().limit(QUOTED_CHARS_MAX + 1L).toArray()) {
-      if (count++ == QUOTED_CHARS_MAX) {
+      if (codePointCount++ == QUOTED_CHARS_MAX) {
         quoted.append('…');
       } else {
         quoted.appendCodePoint(Character.isISOControl(c) ? ' ' : c);

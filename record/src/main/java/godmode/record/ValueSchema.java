@@ -166,6 +166,7 @@ sealed interface ValueSchema {
   record TextList() implements ValueSchema {
     static List<String> split(String text) {
       String content = text.strip();
+      // The list may be written in brackets, as in YAML.
       if (content.startsWith("[") && content.endsWith("]")) {
         content = content.substring(1, content.length() - 1);
       }
@@ -188,7 +189,12 @@ sealed interface ValueSchema {
     }
   }
 
-  /** A list of names, each of which becomes an entry with fields of its own. */
+  /**
+   * A list of names, each of which becomes an entry with fields of its own.
+   *
+   * @param item matches one valid name
+   * @param example a valid list, for the error message
+   */
   record Entries(Pattern item, String example) implements ValueSchema {
     @Override
     public Optional<String> fix(String text) {
@@ -218,6 +224,7 @@ sealed interface ValueSchema {
   record PathPattern() implements ValueSchema {
     @Override
     public Optional<String> fix(String text) {
+      // An absolute path or ".." could lead out of the reviewed directory.
       if (text.startsWith("/") || List.of(text.split("/", -1)).contains("..")) {
         return Optional.of("write it relative to the reviewed directory: samples/**");
       }

@@ -42,6 +42,7 @@ final class YamlScalarWriter {
           .map(YamlScalarWriter::text)
           .collect(Collectors.joining(", ", "[", "]"));
     }
+    // A bound on the staleness of reads, typed as "stale-at-most 5s", is written as a mapping.
     if (schema instanceof Reads) {
       Matcher bound = Reads.BOUND.matcher(text);
       if (bound.matches()) {
