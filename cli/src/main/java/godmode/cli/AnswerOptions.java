@@ -55,7 +55,10 @@ final class AnswerOptions {
     return system;
   }
 
-  /** The file with decisions; what is piped is read once. */
+  /**
+   * The file with decisions. Standard input is copied to a temporary file, so that it is read only
+   * once.
+   */
   Optional<Path> file() throws IOException {
     if (isPiped()) {
       file = Optional.of(BufferedStandardInput.kept(System.in));

@@ -41,7 +41,13 @@ final class BaselineAndSinceOptions {
       })
   private Optional<String> since = Optional.empty();
 
-  /** Rejects conflicting options before any work is done. */
+  /**
+   * Rejects conflicting options before any work is done.
+   *
+   * @param mayWrite false with {@code --dry-run} or {@code --check}
+   * @param environment the value of {@code --env}
+   * @param wholeRepository false if only some of the repository's files are reviewed
+   */
   void check(
       boolean isCi, boolean mayWrite, Optional<Environment> environment, boolean wholeRepository) {
     if (!writeBaseline) {
@@ -103,6 +109,10 @@ final class BaselineAndSinceOptions {
     return progress.during(Phase.COMPARE, () -> MergeCheck.of(session, review, options));
   }
 
+  /**
+   * Whether the change does something dangerous, such as deleting a store, or makes something
+   * worse.
+   */
   boolean hasTransitions(Session session) throws IOException {
     return MergeCheck.hasTransitions(session, since);
   }
@@ -118,6 +128,7 @@ final class BaselineAndSinceOptions {
       throws IOException {
     MergeGate gate = check.gate();
     int knownCount = gate.known(check.review().findings()).size();
+    // The comparison names where the known findings come from: a baseline or a revision.
     if (knownCount > 0 && gate.comparison().isPresent()) {
       StandardErrorMessages.say(
           countedFindings(knownCount)

@@ -42,7 +42,13 @@ final class ClassArchiveWarmup {
     WarmupRepository.write(Path.of("platform"));
     PrintWriter discardedOutput = new PrintWriter(Writer.nullWriter());
     Godmode.RunContext context =
-        new Godmode.RunContext(Clock.systemUTC(), false, true, "", ReportRequest.COLUMNS, false);
+        new Godmode.RunContext(
+            Clock.systemUTC(),
+            /* interactive= */ false,
+            /* colours= */ true,
+            /* user= */ "",
+            ReportRequest.COLUMNS,
+            /* automated= */ false);
     for (String command : COMMANDS) {
       Godmode.run(discardedOutput, discardedOutput, context, command.split(" "));
     }

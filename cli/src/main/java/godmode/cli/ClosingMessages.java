@@ -37,10 +37,12 @@ final class ClosingMessages {
     List<String> commands = new ArrayList<>();
     for (ReviewedStore store : ReviewedStore.all(review.designs())) {
       int members = store.analysis().members().value().orElse(1);
+      // Only a store that is not deployed yet needs manifests.
       if (store.isPlanned()) {
         // A plan that spreads its members over zones assumes three of them.
         String zones = store.cluster().fact(Attributes.ZONE_SPREAD).isAbsent() ? "" : " --zones 3";
         deploymentPattern(review, store.id())
+            // The generator supports clusters of 3, 5 or 7 members.
             .filter(unused -> CodeGenerator.isMembership(members))
             .ifPresent(
                 name -> commands.add("godmode generate " + name + " --members " + members + zones));
@@ -54,10 +56,15 @@ final class ClosingMessages {
    */
   private static Optional<String> deploymentPattern(Review review, String store) {
     return PatternSelector.of(review.declared()).followed(PatternRegistry.onClassPath()).stream()
-        .filter(it -> it.path().equals(DesignRecordKey.of(Attributes.TECHNOLOGY.record(), store)))
-        .flatMap(it -> it.patterns().stream())
-        .filter(it -> it.theme() == Theme.DEPLOYMENT && !it.name().endsWith("-compose"))
-        .map(it -> it.name())
+        // A selection holds the patterns for one value of the design record, here the store's
+        // technology.
+        .filter(
+            selection ->
+                selection.path().equals(DesignRecordKey.of(Attributes.TECHNOLOGY.record(), store)))
+        .flatMap(selection -> selection.patterns().stream())
+        .filter(
+            pattern -> pattern.theme() == Theme.DEPLOYMENT && !pattern.name().endsWith("-compose"))
+        .map(pattern -> pattern.name())
         .min(Comparator.comparing(name -> !name.endsWith("-kubernetes")));
   }
 
@@ -80,11 +87,14 @@ final class ClosingMessages {
       text.append("Rewrite ")
           .append(filesToRewrite.size() == 1 ? "it" : "them")
           .append(" with:\n  ")
+          // A run without an option such as --cap is a full review.
           .append(rewriteCommand(filesToRewrite, arguments, outcome.asked().isEmpty()))
           .append('\n');
     }
     ExitReason exit = outcome.reason();
-    // Outdated files explain an exit code of 1 themselves; findings do not.
+    // The exit code is explained unless the list of outdated files above is its only cause. A
+    // reason
+    // that a full report would show, such as findings, is not visible here.
     if (exit.code() != 0 && (stale.isEmpty() || exit.shown())) {
       text.append("Exit code ")
           .append(exit.code())

@@ -26,6 +26,7 @@ record CorrectionDialog(Prompt prompt, ReportRequest request, Consumer<String> o
   String line(String question) throws Canceled {
     say(question);
     Prompt.Input input = prompt.line("  > ", "");
+    // A command is a key such as "<" or "q", as opposed to an answer.
     if (input.command().isPresent()) {
       throw new Canceled();
     }
@@ -35,6 +36,7 @@ record CorrectionDialog(Prompt prompt, ReportRequest request, Consumer<String> o
 
   /** Repeats a typed line that the prompt has erased. */
   void echo(String text) {
+    // A prompt that marks its proposal is the one that redraws, and so erases, its lines.
     if (prompt.marks()) {
       say("> " + text);
     }

@@ -32,6 +32,7 @@ final class DependencyPrompts {
       dialog.say("A component cannot need itself.");
       throw new Canceled();
     }
+    // Without a type, the source is assumed to fail when the target is down.
     EdgeType type = words.length > 1 ? askForType(words[1]) : EdgeType.WAITS;
     editor.dependencies().declare(source, target, type);
     dialog.say("Recorded: without " + target + ", " + effect(source, type) + " (" + type + ").");

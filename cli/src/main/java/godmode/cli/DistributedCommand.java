@@ -62,6 +62,11 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 class DistributedCommand implements Callable<Integer> {
   private final Godmode.RunContext context;
+
+  /**
+   * The sections that the command's name selects, such as validation for {@code check}; otherwise
+   * empty.
+   */
   private final List<ReviewSection> impliedParts;
 
   @Spec private CommandSpec spec;
@@ -100,6 +105,7 @@ class DistributedCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     PrintWriter err = spec.commandLine().getErr();
+    // Progress is for a person at a terminal, and not for CI or a pipeline.
     boolean showsProgress =
         context.isErrorTerminal()
             && !context.automated()
@@ -130,10 +136,14 @@ class DistributedCommand implements Callable<Integer> {
     }
     Engine engine = progress.during(Phase.LOAD, () -> Engine.bundled(progress::enter));
     // A design run asks questions and writes documents, unlike --topology, --failures and
-    // --validate.
+    // --validate. No section means the full design.
     boolean isDesignRun =
         sections.stream().anyMatch(ReviewSection::isDesigned) || sections.isEmpty();
-    // With --plain the answers can be piped, so no terminal is needed.
+    // Questions need a run that may change the design, a free standard input, no option that
+    // forbids
+    // them, and output that no program parses. With --plain the answers can be piped, so no
+    // terminal
+    // is needed.
     boolean isInteractive =
         isDesignRun
             && !fileOptions.isCheck()
@@ -149,6 +159,7 @@ class DistributedCommand implements Callable<Integer> {
     if (isInteractive && session.isEmpty()) {
       NewDesignPrompts.Plan plan =
           NewDesignPrompts.ask(context, answerOptions.isPlain(), session.folder());
+      // The plan is empty if the user ended the questions.
       if (!plan.values().isEmpty()) {
         session = new Session(engine, request(baseRequest, plan.values()));
         session.answers().markAsProposals(plan.proposed());
@@ -167,6 +178,7 @@ class DistributedCommand implements Callable<Integer> {
       return ExitCode.OK.value();
     }
     String interviewOpening = "";
+    // With --restart the interview opens even without questions, to discard the saved answers.
     if (isInteractive && (interview.hasQuestions() || answerOptions.isRestarted())) {
       interviewOpening =
           InterviewOpeningLine.brief(session.review(), request(session, sections, List.of()));
@@ -176,6 +188,7 @@ class DistributedCommand implements Callable<Integer> {
       holdInterview(session, sections, out, err);
     }
     refuseConflicts(interview.impossible());
+    // Nothing is designed until it is decided how the data behaves in a network partition.
     boolean isBlockedByOpenDecision = isDesignRun && interview.isGateClosed();
     SessionFiles sessionFiles =
         new SessionFiles(
@@ -190,7 +203,7 @@ class DistributedCommand implements Callable<Integer> {
           fileOptions.isDryRun() ? sessionFiles.planned() : sessionFiles.write();
       review = result.review();
       writtenPaths = result.paths();
-    } else if (fileOptions.isLogged()) {
+    } else if (fileOptions.isLogged()) { // --log adds an entry although no document is written
       sessionFiles.log();
     }
     MergeCheck check =
@@ -199,6 +212,8 @@ class DistributedCommand implements Callable<Integer> {
     review = check.review();
     List<OpenDecision> requiredDecisions =
         !isDesignRun ? List.of() : isInteractive ? interview.openAfterAsking() : interview.open();
+    // These fields serve only recommendations, and count as open only in a design run that could
+    // not ask.
     List<QuestionField> unansweredFields =
         isInteractive || !isDesignRun || fileOptions.isCheck() ? List.of() : interview.unanswered();
     RunOutcome outcome =
@@ -210,6 +225,8 @@ class DistributedCommand implements Callable<Integer> {
             !stalePaths.isEmpty(),
             !requiredDecisions.isEmpty() || !unansweredFields.isEmpty(),
             reportOptions.isStrict());
+    // --check prints only its verdict, unless another format, --explain or --validate asks for the
+    // report.
     boolean printsOnlyCheckResult =
         fileOptions.isCheck()
             && isDesignRun
@@ -221,6 +238,7 @@ class DistributedCommand implements Callable<Integer> {
           ClosingMessages.check(
               checked, spec.commandLine().getParseResult().originalArgs(), outcome));
       out.flush();
+      // In CI, standard error names the outdated files as well.
       if (!context.interactive()) {
         stalePaths.forEach(path -> StandardErrorMessages.say(path + " is out of date", err));
       }
@@ -239,13 +257,14 @@ class DistributedCommand implements Callable<Integer> {
         out);
     out.flush();
     boolean coversAllEnvironments = reportOptions.environment().isEmpty();
-    boolean mayWrite = isDesignRun && fileOptions.mayWrite() && !context.automated();
+    // Only a design run outside CI changes the baseline.
+    boolean mayShrinkBaseline = isDesignRun && fileOptions.mayWrite() && !context.automated();
     // A review of part of the repository must not shrink the baseline.
     comparisonOptions.settle(
         session,
         check,
         inputOptions.isWholeRepository() ? baseline : Optional.empty(),
-        mayWrite,
+        mayShrinkBaseline,
         coversAllEnvironments,
         err);
     StandardErrorMessages.notices(review, err);
@@ -264,6 +283,7 @@ class DistributedCommand implements Callable<Integer> {
         unansweredFields,
         context.columns(),
         err);
+    // The closing advice would corrupt machine-readable output.
     if (outputs.isTextOnly() && !writtenPaths.isEmpty()) {
       out.print(
           ClosingMessages.next(
@@ -289,6 +309,12 @@ class DistributedCommand implements Callable<Integer> {
             .toList();
   }
 
+  /**
+   * Adds the options to the request.
+   *
+   * @param plan the answers for a new system, by their path in the design record; {@code --set}
+   *     overrides them
+   */
   private SessionRequest request(SessionRequest baseRequest, Map<String, String> plan)
       throws IOException {
     Map<String, String> settings = new LinkedHashMap<>(plan);
@@ -296,10 +322,13 @@ class DistributedCommand implements Callable<Integer> {
     return baseRequest
         .withAnswers(answerOptions.system(), answerOptions.file(), settings)
         .in(reportOptions.environment())
+        // A report with only --failures shows no counterexamples, so their search is skipped.
         .showing(
             reportOptions.hasCounterexamples()
                 && !sectionFlags.asked().equals(List.of(ReviewSection.FAILURES)))
+        // With --since, Helm charts are also reviewed with their cluster option switched on.
         .withClusterMode(comparisonOptions.hasRevision())
+        // Informational findings are reported only if they can fail the run.
         .withRemarks(reportOptions.failOn().filter(Severity.INFO.word()::equals).isPresent());
   }
 
@@ -339,7 +368,12 @@ class DistributedCommand implements Callable<Integer> {
     if (!conflicts.isEmpty()) {
       throw new UserError(
           conflicts.stream()
-              .map(it -> it.explained() + " Change " + String.join(" or ", it.paths()) + ".")
+              .map(
+                  conflict ->
+                      conflict.explained()
+                          + " Change "
+                          + String.join(" or ", conflict.paths())
+                          + ".")
               .toList());
     }
   }

@@ -67,7 +67,8 @@ final class DownloadCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    List<String> allowed = hostPatterns.stream().filter(it -> !it.isEmpty()).toList();
+    // An empty option value, or a leading separator, yields an empty pattern.
+    List<String> allowed = hostPatterns.stream().filter(pattern -> !pattern.isEmpty()).toList();
     if (!allowed.stream().allMatch(Host::isPattern)) {
       throw new UserError(
           "--allow-host takes HOST, HOST:PORT or *.DOMAIN, without a scheme or a path");

@@ -30,6 +30,10 @@ final class DownloadProgress implements DownloadListener {
     this.err = err;
   }
 
+  /**
+   * Asks whether these hosts may be contacted. Each comes with the charts and modules that it
+   * serves.
+   */
   @Override
   public boolean allows(SortedMap<Host, List<Item>> hosts) throws IOException {
     clearLine();
@@ -77,6 +81,7 @@ final class DownloadProgress implements DownloadListener {
   @Override
   public void finished(DownloadResult result) {
     clearLine();
+    // Only a skipped or failed download has a reason.
     if (!result.reason().isEmpty()) {
       String verb = result.status() == DownloadResult.Status.FAILED ? "cannot download" : "skipped";
       String reason = redactedExceptDigests(result.reason());
@@ -101,13 +106,13 @@ final class DownloadProgress implements DownloadListener {
   static String redactedExceptDigests(String message) {
     StringBuilder redacted = new StringBuilder();
     Matcher digest = Pattern.compile("(?<= )sha256:[0-9a-f]{64}\\b").matcher(message);
-    int end = 0;
+    int copiedUpTo = 0;
     while (digest.find()) {
       redacted
-          .append(Secrets.redact(message.substring(end, digest.start())))
+          .append(Secrets.redact(message.substring(copiedUpTo, digest.start())))
           .append(digest.group());
-      end = digest.end();
+      copiedUpTo = digest.end();
     }
-    return redacted.append(Secrets.redact(message.substring(end))).toString();
+    return redacted.append(Secrets.redact(message.substring(copiedUpTo))).toString();
   }
 }

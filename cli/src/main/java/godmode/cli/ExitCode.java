@@ -8,7 +8,8 @@ public enum ExitCode {
   FINDINGS(1),
   /** Usage error, unreadable path, invalid answers, design record or configuration. */
   USAGE(2),
-  /** Open decisions that the asked part needs, or unread input where that fails. */
+
+  /** Open decisions that the requested section needs, or unreadable files with {@code --strict}. */
   OPEN(3),
 
   /** Nothing was found to analyze. */

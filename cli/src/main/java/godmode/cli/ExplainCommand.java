@@ -72,6 +72,7 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     RuleNameResolver ruleNames = RuleNameResolver.bundled();
+    // --on and a path apply only to rules, so with them the name must be that of a rule.
     boolean isAboutRepository = subjectName.isPresent() || path.isPresent();
     Optional<String> nonRulePage =
         ruleNames.find(name).isPresent() || isAboutRepository
@@ -112,6 +113,7 @@ final class ExplainCommand implements Callable<Integer> {
         new Session(Engine.bundled(), SessionRequest.of(path.stream().toList(), context.clock()));
     List<String> checkedSubjects = RuleTraceText.subjects(session.review(), Rules.name(rule));
     String text = RuleTraceText.of(session.review(), Rules.name(rule), subject);
+    // The text is empty if the rule never looked at this subject.
     if (text.isEmpty()) {
       throw new UserError(
           Rules.name(rule)

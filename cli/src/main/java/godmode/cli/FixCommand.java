@@ -108,6 +108,7 @@ final class FixCommand implements Callable<Integer> {
     if (session.analysis().topology().isEmpty()) {
       return StandardErrorMessages.nothingFound(session, err).value();
     }
+    // If a part of the analysis crashed, findings are missing and no edit can be verified.
     if (session.review().isDefective()) {
       StandardErrorMessages.notices(session.review(), err);
       return ExitCode.DEFECT.value();
@@ -118,32 +119,41 @@ final class FixCommand implements Callable<Integer> {
     Fixer fixer =
         risks ? Fixer.ofRisks(session, environment.map(Environment::named)) : new Fixer(session);
     Predicate<Finding> isSelected = risks ? RiskTasks::isRisk : findingFilter;
+    // --apply and --diff decide without asking, and piped input leaves no way to answer.
     boolean isInteractive = !apply && !diff && context.interactive() && !input.isPiped();
     Fixer.Result result =
         isInteractive
             ? FixPrompts.ask(fixer, isSelected, context, request)
             : fixer.fix(
                 isSelected.and(
-                    it ->
+                    // A finding without an edit passes, so that the fixer reports why it has none.
+                    finding ->
                         fixer
-                            .applicability(it)
-                            .map(applicability -> allows(it, applicability))
+                            .applicability(finding)
+                            .map(applicability -> allows(finding, applicability))
                             .orElse(true)),
                 this::accepts);
     ChangedFiles changes = fixer.changes();
     if (diff) {
       print(changes.patch(), out, err);
     }
-    List<String> notes = apply || isInteractive ? changes.write() : List.of();
+    // Writing returns a sentence for each file that has other names, which change with it.
+    List<String> linkedFileNotes = apply || isInteractive ? changes.write() : List.of();
+    // An interactive run has already shown each edit.
     for (Proposal proposal : isInteractive ? List.<Proposal>of() : result.proposals()) {
+      // With --diff, the patch on standard output already holds the diff.
       messages.println(FixText.of(proposal.patch(), diff ? "" : proposal.diff(), request));
     }
     result
         .refusals()
-        .forEach(it -> messages.print(FixText.refused(it.finding(), it.reason(), request)));
+        .forEach(
+            refusal ->
+                messages.print(FixText.refused(refusal.finding(), refusal.reason(), request)));
     List<Finding> remainingFindings = fixer.open().stream().filter(isSelected).toList();
     List<Finding> withheldFindings =
-        remainingFindings.stream().filter(it -> withheld.containsKey(it.fingerprint())).toList();
+        remainingFindings.stream()
+            .filter(finding -> withheld.containsKey(finding.fingerprint()))
+            .toList();
     withheldFindings.forEach(
         finding ->
             messages.print(
@@ -152,7 +162,7 @@ final class FixCommand implements Callable<Integer> {
                     risks,
                     withheld.getOrDefault(finding.fingerprint(), finding.remedy().applicability()),
                     request)));
-    notes.forEach(it -> messages.print(FixText.wrap("", it, request)));
+    linkedFileNotes.forEach(note -> messages.print(FixText.wrap("", note, request)));
     messages.print(
         FixText.wrap(
             "",

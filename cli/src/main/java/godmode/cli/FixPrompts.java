@@ -20,6 +20,8 @@ final class FixPrompts {
   private final Terminal terminal;
   private final Prompt prompt;
   private final ReportRequest request;
+
+  /** Whether the user has ended the questions, after which all further edits are declined. */
   private boolean hasQuit;
 
   private FixPrompts(Terminal terminal, ReportRequest request) {
@@ -39,7 +41,7 @@ final class FixPrompts {
     try (Terminal terminal = context.terminals().open()) {
       FixPrompts prompts = new FixPrompts(terminal, request);
       try {
-        return fixer.fix(isSelected.and(it -> !prompts.hasQuit), prompts::accepts);
+        return fixer.fix(isSelected.and(finding -> !prompts.hasQuit), prompts::accepts);
       } catch (TerminalAnswers.Interrupted e) {
         terminal.writer().println("godmode: interrupted; no edit was written");
         terminal.flush();
@@ -53,11 +55,18 @@ final class FixPrompts {
       Session session, Godmode.RunContext context, ReportRequest request, PrintWriter out)
       throws IOException {
     Fixer fixer = new Fixer(session);
-    Predicate<Finding> isShown = FindingFilter.of(session, List.of(), Optional.empty(), false);
+    Predicate<Finding> isShown =
+        FindingFilter.of(
+            session,
+            /* rules= */ List.of(),
+            /* environment= */ Optional.empty(),
+            /* preview= */ false);
+    // Files change only if an edit exists, the user wants to see the edits, and accepts at least
+    // one.
     if (fixer.open().stream().filter(isShown).anyMatch(fixer::hasEdit)
         && confirmsShowingFixes(context)
         && !ask(fixer, isShown, context, request).proposals().isEmpty()) {
-      fixer.changes().write().forEach(it -> out.print(FixText.wrap("", it, request)));
+      fixer.changes().write().forEach(note -> out.print(FixText.wrap("", note, request)));
       String changed = "Changed " + String.join(", ", fixer.changes().paths());
       out.print(
           FixText.wrap("", changed + ". Run the command again to update the documents.", request));
@@ -70,6 +79,7 @@ final class FixPrompts {
       terminal.writer().println();
       Prompt.Input input =
           LinePrompt.plain(terminal).line("Show the automatic fixes now? [y/N] ", "");
+      // A command, such as "q", counts as no.
       return input.command().isEmpty() && input.text().matches("(?i)y|yes");
     }
   }
@@ -83,10 +93,12 @@ final class FixPrompts {
     while (!hasQuit) {
       Prompt.Input input = prompt.line("Apply this edit? [y/N/q] ", "");
       String answer = input.text().toLowerCase(Locale.ROOT);
+      // ENOUGH is the key "q", and LEAVE is Ctrl-D.
       hasQuit =
           input
               .command()
-              .filter(it -> it == Prompt.Command.ENOUGH || it == Prompt.Command.LEAVE)
+              .filter(
+                  command -> command == Prompt.Command.ENOUGH || command == Prompt.Command.LEAVE)
               .isPresent();
       // An empty answer means no; any other text repeats the question.
       if (input.command().isEmpty() && answer.matches("y|yes|n|no|")) {

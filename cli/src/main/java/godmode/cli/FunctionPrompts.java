@@ -12,9 +12,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lets the user rename, drop, merge and add the functions on the map. */
+/**
+ * Lets the user rename, drop, merge and add the functions on the map. A function is something that
+ * users do, such as "place an order", and its members are the routes and listeners that serve it.
+ * The map is the interview's numbered list of functions.
+ */
 final class FunctionPrompts {
   private static final int ENTRY_POINTS_SHOWN = 12;
+
+  /** How many entry points are named in a message about those that moved or are shared. */
   private static final int MOVED_SHOWN = 3;
 
   private final FunctionEditor editor;
@@ -81,13 +87,14 @@ final class FunctionPrompts {
     editor.drop(function);
   }
 
-  void merge(UserFunction function, String typed) throws CorrectionDialog.Canceled {
+  void merge(UserFunction function, String typedTarget) throws CorrectionDialog.Canceled {
     UserFunction target =
-        askForFunction(typed, "Merge '" + function.name() + "' into which function?");
+        askForFunction(typedTarget, "Merge '" + function.name() + "' into which function?");
     if (target.name().equals(function.name())) {
       throw new CorrectionDialog.Canceled();
     }
     editor.merge(function, target);
+    // A promise holds the decisions about a function. The user is told if the merge discards any.
     if (!function.promise().equals(FunctionPromise.NONE)
         && !function.promise().equals(target.promise())) {
       dialog.say(
@@ -99,15 +106,15 @@ final class FunctionPrompts {
     }
   }
 
-  void add(String typed) throws CorrectionDialog.Canceled {
-    String name = askForNewName(typed, "What do users do? For example: place an order");
+  void add(String typedName) throws CorrectionDialog.Canceled {
+    String name = askForNewName(typedName, "What do users do? For example: place an order");
     List<String> uncoveredEntryPoints = editor.uncovered();
     if (!uncoveredEntryPoints.isEmpty()) {
       dialog.say(
           "In no function yet: " + SharedPhrases.some(uncoveredEntryPoints, ENTRY_POINTS_SHOWN));
     }
     while (true) {
-      List<String> texts =
+      List<String> searchTexts =
           Stream.of(
                   dialog
                       .required(
@@ -116,14 +123,21 @@ final class FunctionPrompts {
               .map(String::strip)
               .toList();
       Optional<String> unmatchedText =
-          texts.stream().filter(it -> editor.matching(it).isEmpty()).findFirst();
+          searchTexts.stream()
+              .filter(searchText -> editor.matching(searchText).isEmpty())
+              .findFirst();
       if (unmatchedText.isEmpty()) {
         List<UserFunction> earlierFunctions = editor.functions();
         editor.add(
-            name, texts.stream().flatMap(it -> editor.matching(it).stream()).distinct().toList());
-        earlierFunctions.forEach(it -> sayEffect(name, it));
+            name,
+            searchTexts.stream()
+                .flatMap(searchText -> editor.matching(searchText).stream())
+                .distinct()
+                .toList());
+        earlierFunctions.forEach(earlier -> sayEffect(name, earlier));
         return;
       }
+      // A text without entry points that still names components fits more than one of them.
       List<String> ambiguousComponents = editor.components(unmatchedText.get());
       dialog.say(
           (ambiguousComponents.isEmpty()
@@ -141,11 +155,13 @@ final class FunctionPrompts {
   private String similar(String text) {
     return Stream.of(text.split("\\W+", -1))
         .sorted(Comparator.comparing(word -> -word.length()))
+        // A single letter would match almost everything.
         .filter(word -> word.length() > 1)
         .map(editor::matching)
-        .filter(it -> !it.isEmpty())
+        .filter(entryPoints -> !entryPoints.isEmpty())
         .findFirst()
-        .map(it -> " Similar: " + SharedPhrases.some(it, ENTRY_POINTS_SHOWN) + ".")
+        .map(
+            entryPoints -> " Similar: " + SharedPhrases.some(entryPoints, ENTRY_POINTS_SHOWN) + ".")
         .orElse("");
   }
 
@@ -153,7 +169,7 @@ final class FunctionPrompts {
   private void sayEffect(String addedName, UserFunction earlier) {
     List<SystemFunction> remainingMembers = members(earlier.name());
     List<SystemFunction> moved =
-        earlier.members().stream().filter(it -> !remainingMembers.contains(it)).toList();
+        earlier.members().stream().filter(member -> !remainingMembers.contains(member)).toList();
     List<SystemFunction> shared =
         members(addedName).stream().filter(remainingMembers::contains).toList();
     if (!moved.isEmpty()) {
@@ -174,8 +190,8 @@ final class FunctionPrompts {
 
   private List<SystemFunction> members(String function) {
     return editor.functions().stream()
-        .filter(it -> it.name().equals(function))
-        .flatMap(it -> it.members().stream())
+        .filter(candidate -> candidate.name().equals(function))
+        .flatMap(candidate -> candidate.members().stream())
         .toList();
   }
 

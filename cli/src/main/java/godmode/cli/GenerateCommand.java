@@ -175,6 +175,7 @@ final class GenerateCommand implements Callable<Integer> {
     }
     files = namespace.isPresent() ? inNamespace(namespace.get(), files) : files;
     target.refuseWhatIsThere(files, force);
+    // Patterns that consist only of deployment files have no language, and need no build file.
     List<Pattern> codePatterns =
         patterns.stream()
             .filter(pattern -> pattern.flavours().contains(requestedFlavour()))
@@ -221,6 +222,7 @@ final class GenerateCommand implements Callable<Integer> {
    * else from the defaults.
    */
   private CodeGenerator generatorFor(Pattern pattern) throws IOException {
+    // Only deployment files take names and sizes from the design record.
     Optional<Path> record =
         pattern.flavours().contains(Flavour.DEPLOYMENT) ? findDesignRecord() : Optional.empty();
     Optional<Zones> parsedZones = zones.flatMap(Zones::read);
@@ -230,15 +232,16 @@ final class GenerateCommand implements Callable<Integer> {
         : new CodeGenerator(
             javaPackage(),
             members.orElse(3),
-            Optional.empty(),
+            /* name= */ Optional.empty(),
             parsedZones.orElse(Zones.ANY),
-            Set.of());
+            /* leftOut= */ Set.of());
   }
 
   private void validateOptions() {
     if (patternNames.isEmpty()) {
       throw new UserError("no pattern given; run 'godmode generate --list' to see all patterns");
     }
+    // The empty path is the default, and stands for the current directory.
     if (Files.exists(projectRoot)
         && !Files.isDirectory(projectRoot)
         && !projectRoot.toString().isEmpty()) {
@@ -257,7 +260,7 @@ final class GenerateCommand implements Callable<Integer> {
               + javaPackage
               + " is not a valid Java package; use a name such as com.example.orders");
     }
-    if (members.filter(n -> !CodeGenerator.isMembership(n)).isPresent()) {
+    if (members.filter(memberCount -> !CodeGenerator.isMembership(memberCount)).isPresent()) {
       throw new UserError(
           "--members "
               + members.get()
@@ -283,6 +286,7 @@ final class GenerateCommand implements Callable<Integer> {
               + " is not a valid Kubernetes name; use up to 63 lowercase letters, digits and"
               + " dashes");
     }
+    // Only files with namespaced Kubernetes resources can take a namespace.
     if (files.stream().noneMatch(KubernetesNamespace::matters)) {
       throw new UserError(
           "--namespace " + name + " works only for Kubernetes manifests; remove it");

@@ -48,7 +48,10 @@ record GeneratedCodeFolder(Path root) {
     return Optional.empty();
   }
 
-  /** All or nothing: half a pattern does not compile. */
+  /**
+   * Refuses to continue if any of the files exists and {@code --force} is not given. It checks all
+   * before one is written, because half a pattern does not compile.
+   */
   void refuseWhatIsThere(List<CodeGenerator.SourceFile> files, boolean force) {
     List<String> existingPaths =
         files.stream()

@@ -299,7 +299,7 @@ final class Repositories {
             Optional.empty(),
             request.answers(),
             UnaryOperator.identity());
-    Interview interview = new Interview(session, /* parts= */ List.of(), MAX_INTERVIEW_ROUNDS);
+    Interview interview = new Interview(session, /* sections= */ List.of(), MAX_INTERVIEW_ROUNDS);
     // Answers are impossible if no system can satisfy them together.
     refuseConflicts(interview.impossible());
     // The gate is closed until the user has decided how the data behaves in a network partition.

@@ -88,7 +88,7 @@ final class Simulations {
                 request.faults().isEmpty() ? List.of(FaultParser.ALL) : request.faults(),
                 request.without(),
                 request.with()),
-            /* schedule= */ Optional.empty());
+            /* scheduleFile= */ Optional.empty());
     long deadlineNanos = limits.end();
     // The lambda tells the runner when to stop early.
     SimulationReport report =
