@@ -30,13 +30,15 @@ public record NodeDrain(int voters, int needed, int allowed)
   public record Action(ActionKind act, int voter) {}
 
   /**
-   * Sets of voters are bit masks.
+   * The progress of the upgrade; sets of voters are bit masks.
    *
-   * @param asked voters whose nodes somebody drains or has drained
-   * @param evicted of those, the ones that have left
-   * @param away of those, the ones that are not back yet
+   * @param asked the voters whose nodes are being drained or have been drained
+   * @param evicted of those, the ones that have been evicted
+   * @param away of those, the ones that have not restarted yet
    */
   public record State(int asked, int evicted, int away) {
+
+    /** Whether a drain still waits for the eviction of its voter. */
     boolean waits() {
       return asked != evicted;
     }
@@ -44,6 +46,7 @@ public record NodeDrain(int voters, int needed, int allowed)
 
   /** A quorum remains available, and no drain blocks indefinitely. */
   public static Invariant<State> servesAndEnds(NodeDrain model) {
+    // The first condition must always hold; the second must not hold once no action is possible.
     return new Invariant<>(
         state -> model.voters - Integer.bitCount(state.away) >= model.needed, State::waits);
   }
@@ -76,6 +79,7 @@ public record NodeDrain(int voters, int needed, int allowed)
             new State(state.asked | bit, state.evicted, state.away));
       }
       boolean awaitsEviction = (state.asked & ~state.evicted & bit) != 0;
+      // The disruption budget permits an eviction only while fewer voters than allowed are down.
       if (awaitsEviction && Integer.bitCount(state.away) < allowed) {
         out.step(
             new Action(ActionKind.EVICT, voter),

@@ -33,8 +33,14 @@ public final class PackedQuorumRegister implements PackedModel<State> {
   private final boolean usesSymmetry;
   private final int nodes;
   private final long allNodesMask;
+
+  /** Where the bits begin that tell which nodes have received each version from the writer. */
   private final int tookShift;
+
+  /** Where the newest version that the writer has begun is stored. */
   private final int begunShift;
+
+  /** Where the newest acknowledged version is stored. */
   private final int acknowledgedShift;
 
   /** The index of the long that holds the readers. */
@@ -46,7 +52,9 @@ public final class PackedQuorumRegister implements PackedModel<State> {
   /** This shift and the following ones count from the start of a reader's bits. */
   private final int storedBackShift;
 
+  /** All nodes if readers write their result back; otherwise 0, because that field is absent. */
   private final long storedBackMask;
+
   private final int bestShift;
   private final int floorShift;
   private final int shownShift;
@@ -141,6 +149,7 @@ public final class PackedQuorumRegister implements PackedModel<State> {
     for (int i = 0; i < model.readers(); i++) {
       long bits = state[readerWord] >> readerShift(i);
       long shownPlusOne = bits >> shownShift & 7;
+      // A reader that has returned a version below its floor has made a stale read.
       if (shownPlusOne != 0 && shownPlusOne < (bits >> floorShift & 7)) {
         return false;
       }
@@ -148,6 +157,7 @@ public final class PackedQuorumRegister implements PackedModel<State> {
     return true;
   }
 
+  /** No state of this model counts as blocked, because only the freshness of reads is checked. */
   @Override
   public boolean waits(long[] state) {
     return false;
@@ -155,11 +165,13 @@ public final class PackedQuorumRegister implements PackedModel<State> {
 
   @Override
   public void moves(long[] state, PackedSuccessors out) {
+    // The first long holds everything about the writer and the stored versions.
     long writerBits = state[0];
     int begunVersion = (int) (writerBits >> begunShift & 3);
     int acknowledgedVersion = (int) (writerBits >> acknowledgedShift & 3);
     // The writer begins the next version only after the last one was acknowledged.
     if (begunVersion == acknowledgedVersion && begunVersion < model.writes()) {
+      // out.next() is a copy of the current state, which out.step() submits as a successor.
       out.next()[0] += 1L << begunShift;
       out.step();
     }
@@ -185,6 +197,7 @@ public final class PackedQuorumRegister implements PackedModel<State> {
       long writerBits, int version, int node, int acknowledgedVersion, PackedSuccessors out) {
     int takersShift = tookShift + nodes * (version - 1);
     long next = withVersionIfNewer(writerBits, node, version) | 1L << (takersShift + node);
+    // A version is acknowledged once the write quorum, model.write(), has received it.
     if (version > acknowledgedVersion
         && Long.bitCount(next >> takersShift & allNodesMask) >= model.write()) {
       next += (long) (version - acknowledgedVersion) << acknowledgedShift;
@@ -201,12 +214,19 @@ public final class PackedQuorumRegister implements PackedModel<State> {
         : writerBits + ((version - storedVersion) << shift);
   }
 
+  /**
+   * Adds the moves of reader {@code i}.
+   *
+   * @param writerBits the first long of the state
+   * @param readerBits the long that holds the readers
+   */
   private void readerMoves(long writerBits, long readerBits, int i, PackedSuccessors out) {
     int shift = readerShift(i);
     long bits = readerBits >> shift;
     // The read begins. Its floor is the acknowledged version, or what an earlier read returned.
     if ((bits >> floorShift & 7) == 0) {
       long floorPlusOne = (writerBits >> acknowledgedShift & 3) + 1;
+      // together() is the stronger guarantee that a read also sees what earlier reads returned.
       for (int other = 0; model.together() && other < model.readers(); other++) {
         floorPlusOne = Math.max(floorPlusOne, readerBits >> (readerShift(other) + shownShift) & 7);
       }
@@ -220,6 +240,8 @@ public final class PackedQuorumRegister implements PackedModel<State> {
     }
     long bestVersion = bits >> bestShift & 3;
     int answers = Long.bitCount(bits & allNodesMask);
+    // model.read() is the read quorum. Without write-back, the answer that completes it ends the
+    // read.
     if (answers < model.read()) {
       boolean isLastAnswer = answers + 1 == model.read() && !model.writeBack();
       for (long remainingNodes = ~bits & allNodesMask;
@@ -262,6 +284,7 @@ public final class PackedQuorumRegister implements PackedModel<State> {
       return;
     }
     boolean areReadersTied = false;
+    // The model has one or two readers, and a single one needs no sorting.
     if (model.readers() == 2) {
       long readerMask = (1L << bitsPerReader) - 1;
       long first = state[readerWord] >> readerShift(0) & readerMask;
@@ -281,6 +304,7 @@ public final class PackedQuorumRegister implements PackedModel<State> {
       int column = column(state, node);
       isSorted = isSorted && previousColumn <= column;
       previousColumn = column;
+      // The first four columns go into one long, and the others into a second.
       if (node < COLUMNS / 2) {
         lowColumns |= (long) column << (16 * node);
       } else {

@@ -24,6 +24,8 @@ public record PrimaryBackup(
     int replicas, int waits, int votes, int arbiters, boolean freshest, boolean failover)
     implements Model<PrimaryBackup.State, PrimaryBackup.Action> {
   private static final int REPLICAS_MAX = 4;
+
+  /** The value of {@code leads} while no replica has been promoted. */
   private static final int NOBODY = 0;
 
   /** The kinds of action. */
@@ -105,10 +107,12 @@ public record PrimaryBackup(
           new Action(ActionKind.SEND, 0),
           new State(state.has, state.primary, state.leads, true, false));
     }
+    // An isolated primary keeps accepting writes from its client until it steps down.
     boolean acceptsWrites = state.primary == Primary.WELL || state.primary == Primary.CUT_OFF;
     if (acceptsWrites && state.sent && !state.acknowledged) {
       firstPrimaryMoves(state, out);
     }
+    // A healthy primary may fail in either way. A failover starts only after such a failure.
     if (state.primary == Primary.WELL) {
       out.fault(
           new Action(ActionKind.STOP, 0),
@@ -141,6 +145,7 @@ public record PrimaryBackup(
     }
     for (int replica = 1; replica <= replicas; replica++) {
       int bit = 1 << replica;
+      // Only a healthy primary reaches its replicas, and it sends the write to each one once.
       if (isStored && state.primary == Primary.WELL && (state.has & bit) == 0) {
         out.step(
             new Action(ActionKind.SHIP, replica),
@@ -161,6 +166,7 @@ public record PrimaryBackup(
       return;
     }
     for (int replica = 1; replica <= replicas; replica++) {
+      // A replica is behind if some replica has the write and it does not.
       boolean isBehindAnotherReplica = (state.has & ~1) != 0 && (state.has & 1 << replica) == 0;
       if (!(freshest && isBehindAnotherReplica)) {
         out.step(

@@ -78,9 +78,11 @@ public record PrimaryIsolation(int members, int copies, int votes, boolean yield
     }
     if (!state.cut) {
       out.fault(ActionKind.CUT, new State(true, false, false, state.write));
+      // To yield is to stop accepting writes, as a primary does when it notices its isolation.
     } else if (yields && !state.yielded) {
       out.step(ActionKind.YIELD, new State(true, true, state.promoted, state.write));
     }
+    // The other members elect a new primary once, if they have enough votes without the old one.
     boolean canElect = state.cut && failover && !state.promoted && members - 1 >= votes;
     if (canElect && (!yields || state.yielded)) {
       out.step(ActionKind.PROMOTE, new State(true, state.yielded, true, state.write));

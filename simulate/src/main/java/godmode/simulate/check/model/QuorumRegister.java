@@ -83,6 +83,8 @@ public record QuorumRegister(
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("a write was acknowledged", state -> state.acknowledged > 0),
+          // A floor above 0 means that the read began after a version had been acknowledged or
+          // returned.
           new ReachabilityGoal<>(
               "a read that began after it returned",
               state ->
@@ -92,7 +94,7 @@ public record QuorumRegister(
   /** A register of which readers must agree with each other, too. */
   public QuorumRegister(
       int nodes, int read, int write, int writes, int readers, boolean writeBack) {
-    this(nodes, read, write, writes, readers, writeBack, true);
+    this(nodes, read, write, writes, readers, writeBack, /* together= */ true);
   }
 
   public QuorumRegister {
@@ -143,6 +145,7 @@ public record QuorumRegister(
   }
 
   private void store(State state, int version, int node, Successors<State, Action> out) {
+    // The bit in "took" that says whether this node has already received this version.
     int bit = 1 << (NODES_MAX * (version - 1) + node);
     if ((state.took & bit) != 0) {
       return;
@@ -170,6 +173,8 @@ public record QuorumRegister(
 
   private void readerMoves(State state, int i, Successors<State, Action> out) {
     Reader reader = state.readers.get(i);
+    // A read begins by fixing its floor: the acknowledged version, or what an earlier read
+    // returned.
     if (reader.floor < 0) {
       int floor = state.acknowledged;
       for (Reader other : state.readers) {
@@ -180,6 +185,7 @@ public record QuorumRegister(
           withReader(state, state.stored, i, new Reader(floor, 0, 0, 0, -1)));
       return;
     }
+    // This reader has already returned its result.
     if (reader.shown >= 0) {
       return;
     }
@@ -189,6 +195,8 @@ public record QuorumRegister(
       if (!hasReadQuorum && (reader.answered & bit) == 0) {
         int best = Math.max(reader.best, state.version(node));
         int answerCount = Integer.bitCount(reader.answered | bit);
+        // The answer that completes the quorum ends the read, unless the result must be written
+        // back.
         int shown = answerCount == read && !writeBack ? best : -1;
         out.step(
             new Action(ActionKind.ANSWER, i, node),
@@ -222,6 +230,7 @@ public record QuorumRegister(
   /** Nodes and readers are symmetric, so this sorts the readers and then the nodes. */
   @Override
   public State canonical(State state) {
+    // A single reader counts as already in order.
     int readerOrder =
         readers == 2 ? compareReaders(state.readers.get(0), state.readers.get(1)) : -1;
     State ordered = readerOrder > 0 ? swapped(state) : state;

@@ -19,7 +19,11 @@ import java.util.List;
 public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
     implements Model<ReadThenWrite.State, ReadThenWrite.Action> {
   private static final int CLIENTS_MAX = 3;
+
+  /** Stands in {@code State.read} for a client that has not read yet, or must read again. */
   private static final int IDLE = -1;
+
+  /** Stands in {@code State.read} for a client whose write was acknowledged. */
   private static final int DONE = -2;
 
   /** The kinds of action. */
@@ -82,6 +86,7 @@ public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
                 state.primary,
                 state.replica,
                 withReadValue(state, client, fromReplica ? state.replica : state.primary)));
+        // The client has read a value and is not done, so it writes that value plus one.
       } else if (readValue >= 0) {
         boolean isRefused = compares && readValue != state.primary;
         out.step(
@@ -92,6 +97,7 @@ public record ReadThenWrite(int clients, boolean fromReplica, boolean compares)
                 withReadValue(state, client, isRefused ? IDLE : DONE)));
       }
     }
+    // A replica that is behind may catch up at any time.
     if (state.replica != state.primary) {
       out.step(
           new Action(ActionKind.FOLLOW, -1), new State(state.primary, state.primary, state.read));

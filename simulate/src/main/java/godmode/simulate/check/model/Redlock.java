@@ -105,7 +105,9 @@ public record Redlock(int nodes, int needed, int restarts, boolean remembers, in
   }
 
   private void clientMoves(State state, int client, Successors<State, Action> out) {
+    // Extracts this client's seven bits from "told".
     int grantingNodes = state.told >> (NODES_MAX * client) & (1 << NODES_MAX) - 1;
+    // A client that holds the lock never releases it, so it has no further moves.
     if ((state.holders & 1 << client) != 0) {
       return;
     }

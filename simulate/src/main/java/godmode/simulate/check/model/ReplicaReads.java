@@ -22,7 +22,11 @@ import java.util.stream.IntStream;
 public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
     implements Model<ReplicaReads.State, ReplicaReads.Action> {
   private static final int REPLICAS_MAX = 3;
+
+  /** Marks a client that has not read from any replica yet. */
   private static final int NOWHERE = -1;
+
+  /** A read of item 0. */
   private static final Operation READ = new Operation(false, 0);
 
   /** The operations of each client, in order; see the class comment. */
@@ -45,6 +49,12 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
     PRIMARY
   }
 
+  /**
+   * One operation of a client.
+   *
+   * @param writes whether it is a write, and not a read
+   * @param item 0 or 1
+   */
   private record Operation(boolean writes, int item) {}
 
   /** The kinds of action. */
@@ -90,6 +100,7 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
   }
 
   private int programLength(int client) {
+    // Without reading back, the first client performs only its write.
     return client == 0 && !readsBack ? 1 : PROGRAMS.get(client).size();
   }
 
@@ -149,6 +160,7 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
 
   private void read(State state, int client, Successors<State, Action> out) {
     for (int copy = 0; copy <= replicas; copy++) {
+      // Copy 0 is the primary, and the others are replicas.
       boolean mayServe =
           switch (reads) {
             case ANY -> copy > 0;
@@ -184,6 +196,7 @@ public record ReplicaReads(int replicas, Reads reads, boolean readsBack)
 
   /** What the client of a move sees: each operation begins and ends in one move. */
   public List<HistoryEvent> events(State before, Action action, State after) {
+    // Replication involves no client, so no client sees it.
     if (action.act == ActionKind.FOLLOW) {
       return List.of();
     }

@@ -29,7 +29,9 @@ public record ReplicatedItem(int members, int copies, int away)
   /**
    * The members and the request.
    *
-   * @param down members that are away, as bits
+   * @param down the members that are down, as bits
+   * @param asked whether the request has been sent
+   * @param answered whether a member has answered it
    */
   public record State(int down, boolean asked, boolean answered) {}
 

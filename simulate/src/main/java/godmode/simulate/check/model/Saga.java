@@ -99,6 +99,8 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
         } else {
           reply(
               state,
+              // The saga ends once the first step is compensated; otherwise the previous step is
+              // next.
               state.at == 0
                   ? end(state, -1)
                   : new State(state.phase, state.at - 1, false, state.effects, state.lost),
@@ -119,6 +121,7 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
           out);
       return;
     }
+    // A command is repeated if its reply was lost after the step had taken effect.
     boolean isRepeated = state.effect(state.at) > 0;
     int effects =
         isRepeated && idempotent
@@ -129,6 +132,7 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
         new State(state.phase, state.at, true, effects, state.lost));
     // A service does not refuse a command that it has carried out before.
     if (!isRepeated) {
+      // If the first step is refused, there is nothing to undo.
       State afterRefusal =
           compensates && state.at > 0
               ? new State(Phase.BACKWARD, state.at - 1, false, state.effects, state.lost)
@@ -138,7 +142,8 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
   }
 
   /**
-   * Compensates a step. A service that does not deduplicate commands compensates unconditionally.
+   * Compensates a step by removing one of its effects. A repeated compensation finds none left, and
+   * changes nothing.
    */
   private void undo(State state, Successors<State, Action> out) {
     int effects =
@@ -150,6 +155,9 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
         new State(state.phase, state.at, true, effects, state.lost));
   }
 
+  /**
+   * Delivers the reply, which leads to {@code next}, or loses it so that the command is sent again.
+   */
   private void reply(State state, State next, Successors<State, Action> out) {
     out.step(new Action(ActionKind.REPLY, state.at), next);
     if (state.lost < losses) {
@@ -159,6 +167,12 @@ public record Saga(int steps, boolean compensates, boolean idempotent, int losse
     }
   }
 
+  /**
+   * Ends the saga.
+   *
+   * @param at the service at which it stopped: {@code steps} after the last one, and -1 (stored as
+   *     0) after all compensations
+   */
   private static State end(State state, int at) {
     return new State(Phase.ENDED, Math.max(0, at), false, state.effects, state.lost);
   }

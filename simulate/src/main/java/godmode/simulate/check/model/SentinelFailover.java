@@ -53,10 +53,11 @@ public record SentinelFailover(int sentinels, int quorum)
    * Sentinels and data nodes; sets of Sentinels are bit masks.
    *
    * @param hostDown whether the host of the primary and of the first Sentinel is down
-   * @param cut the Sentinel that cannot reach the primary, though it is well
-   * @param suspects those who see the primary down
-   * @param leads who has begun the failover
-   * @param authorised those who have authorized it
+   * @param cut the bit of the Sentinel that cannot reach the healthy primary; 0 for none
+   * @param suspects the Sentinels that consider the primary down
+   * @param leads the index of the Sentinel that has begun the failover, or {@link #NOBODY}
+   * @param authorised the Sentinels that have voted for that failover
+   * @param promoted whether the replica has become the primary
    * @param demoted whether the old primary has become a replica of the new one
    */
   public record State(
@@ -117,6 +118,7 @@ public record SentinelFailover(int sentinels, int quorum)
               false,
               state.write));
     }
+    // An old primary that is still running is eventually reconfigured as a replica.
     if (state.promoted && !state.hostDown && !state.demoted) {
       // A demoted primary copies the data of the new one, and discards its own writes.
       Write write = state.write == Write.ON_OLD_PRIMARY ? Write.LOST : state.write;
@@ -155,6 +157,7 @@ public record SentinelFailover(int sentinels, int quorum)
     if (state.write != Write.WAITS) {
       return;
     }
+    // Before a failover, a running primary stores the write and replicates it at once.
     if (!state.promoted && !state.hostDown) {
       out.step(new Action(ActionKind.STORE_ON_BOTH, -1), state.with(Write.SAFE));
     }
@@ -168,6 +171,7 @@ public record SentinelFailover(int sentinels, int quorum)
   }
 
   private void sentinelMoves(State state, int sentinel, int bit, Successors<State, Action> out) {
+    // Cutting a Sentinel off is possible only while no other fault has happened.
     if (!state.hostDown && state.cut == 0) {
       out.fault(
           new Action(ActionKind.CUT, sentinel),
@@ -185,6 +189,7 @@ public record SentinelFailover(int sentinels, int quorum)
     if (state.hostDown && sentinel == 0) {
       return;
     }
+    // A Sentinel suspects the primary when it cannot reach it, for either reason.
     if ((state.suspects & bit) == 0 && (state.hostDown || (state.cut & bit) != 0)) {
       out.step(
           new Action(ActionKind.SUSPECT, sentinel),
@@ -198,6 +203,8 @@ public record SentinelFailover(int sentinels, int quorum)
               state.demoted,
               state.write));
     }
+    // A Sentinel that suspects the primary begins a failover once a quorum agrees, unless another
+    // has begun one.
     if (state.leads == NOBODY
         && (state.suspects & bit) != 0
         && Integer.bitCount(state.suspects) >= quorum) {
@@ -213,6 +220,7 @@ public record SentinelFailover(int sentinels, int quorum)
               state.demoted,
               state.write));
     }
+    // Any Sentinel may vote for a running failover, even one that still reaches the primary.
     if (state.leads != NOBODY && !state.promoted && (state.authorised & bit) == 0) {
       out.step(
           new Action(ActionKind.AUTHORISE, sentinel),

@@ -125,6 +125,8 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
               state.answered,
               state.seen));
     }
+    // With hinted handoff, another node stands in for an unreachable home, and counts toward the
+    // quorum.
     if (!isReachable && hands && (state.counted & bit) == 0) {
       out.step(
           new Action(ActionKind.STORE_ELSEWHERE, home),
@@ -137,6 +139,7 @@ public record SloppyQuorum(int homes, int read, int write, int cuts, boolean han
               state.answered,
               state.seen));
     }
+    // The stand-in may deliver the write to its home at any later time, even after the read.
     if ((state.hinted & bit) != 0) {
       out.step(
           new Action(ActionKind.HAND_OVER, home),

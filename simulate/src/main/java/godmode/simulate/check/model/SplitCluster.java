@@ -80,6 +80,7 @@ public record SplitCluster(int members, boolean pauses, boolean begins)
             new Action(ActionKind.PAUSE, side),
             new State(state.other, state.paused | bit, state.begun, state.changed));
       }
+      // A paused member that restarts forms a new cluster, and so resumes accepting changes.
       if (mustStop && isPaused && begins) {
         out.fault(
             new Action(ActionKind.RESTART, side),

@@ -44,6 +44,7 @@ public record TwoPhaseCommit(int managers, int crashes)
    * The state; the sets are bit masks of managers. A manager that is not prepared, committed or
    * aborted is still working.
    *
+   * @param prepared the managers that have voted yes and still wait for the decision
    * @param sent the managers that have told the coordinator that they are prepared
    * @param heard the managers whose message the coordinator has received
    * @param crashed whether the coordinator has stopped
@@ -134,6 +135,8 @@ public record TwoPhaseCommit(int managers, int crashes)
   private static void managerMoves(
       State state, int manager, int bit, Successors<State, Action> out) {
     int otherManagers = ~bit;
+    // A running coordinator receives a pending "prepared" message; after its decision that is
+    // irrelevant.
     if ((state.sent & ~state.heard & bit) != 0
         && state.decision == Decision.NONE
         && !state.crashed) {

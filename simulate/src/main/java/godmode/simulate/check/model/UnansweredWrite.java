@@ -61,6 +61,7 @@ public record UnansweredWrite(boolean waits)
     }
     if (state.write == Write.UNDER_WAY) {
       out.step(ActionKind.STORE, new State(Write.STORED, state.done, state.broken));
+      // The connection breaks at most once.
       if (!state.broken) {
         out.fault(ActionKind.BREAK, new State(Write.LOST, state.done, true));
       }

@@ -80,6 +80,7 @@ public record UnflushedLog(boolean flushesFirst)
       out.step(ActionKind.ACKNOWLEDGE, new State(state.write, true, false, state.crashed));
     }
     if (!state.crashed) {
+      // Without power, a write that has been sent but is not on the disk yet is lost.
       boolean isLost = state.write == Write.IN_MEMORY || state.write == Write.SENT;
       out.fault(
           ActionKind.LOSE_POWER,
