@@ -16,7 +16,10 @@ import java.util.List;
  */
 public record ZonedVoters(List<Integer> places, int needed, int losses)
     implements Model<ZonedVoters.State, ZonedVoters.Action> {
+
+  /** Limits the number of failure domains, so that the search stays small. */
   private static final int PLACES_MAX = 9;
+
   private static final int NOBODY = -1;
 
   /** The kinds of action. */
@@ -90,6 +93,7 @@ public record ZonedVoters(List<Integer> places, int needed, int losses)
   public void moves(State state, Successors<State, Action> out) {
     for (int place = 0; place < places.size(); place++) {
       int bit = 1 << place;
+      // Only a surviving place takes part in the election, which ends once there is a leader.
       if ((state.lost & bit) == 0 && state.leads == NOBODY) {
         if ((state.votes & bit) == 0) {
           out.step(

@@ -40,6 +40,7 @@ public final class IncomingMessageModel implements NamedModel {
                 "1 message",
                 "1 crash"),
             (before, act, after) -> describe(act),
+            // A stuck execution has no step left while the effect is still missing.
             (last, stuck) ->
                 stuck
                     ? "The broker has deleted the message, and it never took effect."

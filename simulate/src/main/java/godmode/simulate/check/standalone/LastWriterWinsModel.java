@@ -22,6 +22,8 @@ public final class LastWriterWinsModel implements NamedModel {
 
   @Override
   public Scenario<?, ?> scenario(ModelParameters parameters) {
+    // The clock of replica 1 may be "skew" ticks ahead, and "apart" ticks pass between the writes.
+    // With "logical", a replica's timestamps exceed all that it has seen.
     LastWriterWins model =
         new LastWriterWins(
             parameters.number("skew", 5),
@@ -44,6 +46,10 @@ public final class LastWriterWinsModel implements NamedModel {
                 "The change of the second user was acknowledged, but the first value stays."));
   }
 
+  /**
+   * Describes a step. In a state, {@code first} and {@code second} are the timestamps on replicas 1
+   * and 2, and {@code secondIs} is the user whose write replica 2 shows.
+   */
   private static StepText describe(
       LastWriterWins.ActionKind act, LastWriterWins.State before, LastWriterWins.State after) {
     return switch (act) {

@@ -41,6 +41,8 @@ public final class OutgoingMessageModel implements NamedModel {
             List.of("outbox=" + usesOutbox, "broker-first=" + brokerFirst, "1 request", "1 crash"),
             (before, act, after) -> describe(act),
             (last, stuck) ->
+                // Only one of the two writes happened; changed() says that it was the one to the
+                // database.
                 last.changed()
                     ? "The change is made, but its message is never sent."
                     : "The message describes a change that was never made."));

@@ -28,6 +28,8 @@ public final class PrimaryBackupModel implements NamedModel {
 
   @Override
   public Scenario<?, ?> scenario(ModelParameters parameters) {
+    // A write is acknowledged once "waits" replicas have it. A replica is promoted if it reaches
+    // "votes" nodes and, with "freshest", has all that its reachable peers have.
     PrimaryBackup model =
         new PrimaryBackup(
             parameters.number("replicas", 1),
@@ -36,16 +38,18 @@ public final class PrimaryBackupModel implements NamedModel {
             parameters.number("arbiters", 0),
             parameters.flag("freshest", true),
             parameters.flag("failover", true));
-    boolean mayWait = parameters.flag("may-wait", true);
+    boolean clientMayWaitForever = parameters.flag("may-wait", true);
+    // KEPT only forbids the loss of an acknowledged write. The second invariant also forbids a
+    // client that is stuck without a response.
     return new Scenario<>(
         model,
-        mayWait
+        clientMayWaitForever
             ? PrimaryBackup.KEPT
             : new Invariant<>(PrimaryBackup.KEPT.holds(), PrimaryBackup.ANSWERED.waits()),
         PrimaryBackup.GOALS,
         new ScenarioText<>(
             "Acknowledged writes exist on the new primary after a failover"
-                + (mayWait ? "." : ", and the client gets a response."),
+                + (clientMayWaitForever ? "." : ", and the client gets a response."),
             List.of(
                 "replicas=" + model.replicas(),
                 "waits="

@@ -43,6 +43,7 @@ public final class QuorumRegisterModel implements NamedModel {
         QuorumRegister.FRESH,
         QuorumRegister.GOALS,
         new ScenarioText<>(
+            // With several readers, one can also fall behind what another has already returned.
             model.readers() == 1
                 ? "A read that starts after an acknowledged write returns it."
                 : "No read returns an older value than was acknowledged, or returned to another"
@@ -61,6 +62,11 @@ public final class QuorumRegisterModel implements NamedModel {
         Optional.of(new PackedQuorumRegister(model, /* usesSymmetry= */ true)));
   }
 
+  /**
+   * Describes a step. {@code action.by()} is the version being written in the steps of a write, and
+   * the reader's index in those of a read. {@code acknowledged()} is the newest version that has
+   * reached the write quorum, so it grows in the step that completes a write.
+   */
   private static StepText describe(QuorumRegister model, Action action, State before, State after) {
     String node = "node " + (action.node() + 1);
     String reader = "reader " + (action.by() + 1);
@@ -89,6 +95,7 @@ public final class QuorumRegisterModel implements NamedModel {
   }
 
   private static String returnedSuffix(State after, Action action) {
+    // The version is -1 until the reader has returned one.
     int returnedVersion = after.readers().get(action.by()).shown();
     return returnedVersion < 0 ? "" : "; the reader returns v" + returnedVersion;
   }
@@ -98,6 +105,7 @@ public final class QuorumRegisterModel implements NamedModel {
       QuorumRegister.Reader reader = last.readers().get(i);
       // A reader's floor is the newest version that it must not miss, and "shown" what it returned.
       if (reader.shown() >= 0 && reader.shown() < reader.floor()) {
+        // A floor above the acknowledged version can only come from the other reader's result.
         return "Reader "
             + (i + 1)
             + " returns v"

@@ -24,6 +24,7 @@ public final class ReadThenWriteModel implements NamedModel {
 
   @Override
   public Scenario<?, ?> scenario(ModelParameters parameters) {
+    // With "compares", the primary rejects a write that is based on an outdated value.
     ReadThenWrite model =
         new ReadThenWrite(
             parameters.number("clients", 2),

@@ -25,6 +25,8 @@ public final class RedlockModel implements NamedModel {
   @Override
   public Scenario<?, ?> scenario(ModelParameters parameters) {
     int nodes = parameters.number("nodes", 5);
+    // "needed" nodes must grant the lock. "restarts" and "jumps" limit how many nodes restart and
+    // how many clocks jump ahead; with "remembers", a restarted node keeps its keys.
     Redlock model =
         new Redlock(
             nodes,

@@ -34,6 +34,7 @@ public final class ReplicaReadsModel implements NamedModel {
   @Override
   public Scenario<?, ?> scenario(ModelParameters parameters) {
     int replicas = parameters.number("replicas", 2);
+    // Where the clients send their reads.
     Reads reads =
         Reads.valueOf(
             parameters
@@ -50,6 +51,7 @@ public final class ReplicaReadsModel implements NamedModel {
     // Missing one's own write also violates causality, but a reply without its question is the
     // clearer example.
     boolean showsAnswerWithoutQuestion = guarantee == ClientGuarantee.CAUSAL && reads == Reads.ANY;
+    // With "reads-back", client 1 reads the question that it wrote.
     ReplicaReads model =
         new ReplicaReads(
             replicas, reads, parameters.flag("reads-back", !showsAnswerWithoutQuestion));
@@ -100,26 +102,28 @@ public final class ReplicaReadsModel implements NamedModel {
 
   private static StepText describe(ReplicaReads model, Action action, State before, State after) {
     String client = "client " + (action.client() + 1);
-    String copy = action.copy() == 0 ? "the primary" : "replica " + action.copy();
+    // Copy 0 is the primary, and the replicas count from 1.
+    String serverName = action.copy() == 0 ? "the primary" : "replica " + action.copy();
     return switch (action.act()) {
       case WRITE ->
           StepText.to(
               client,
               "writes " + itemName(model, action, before) + ", and gets an acknowledgment",
-              copy);
+              serverName);
       case READ -> {
         int item = model.item(before, action.client());
+        // The value of an item is the number of writes to it that this server has applied.
         boolean isVisible = after.value(action.copy(), item) > 0;
         yield StepText.to(
             client,
             "reads "
                 + itemName(model, action, before)
                 + " on "
-                + copy
+                + serverName
                 + (isVisible ? ", and sees it" : ": it is not there"),
-            copy);
+            serverName);
       }
-      case FOLLOW -> StepText.to(copy, "applies the next entry of the log", "the primary");
+      case FOLLOW -> StepText.to(serverName, "applies the next entry of the log", "the primary");
     };
   }
 

@@ -66,7 +66,10 @@ public final class SagaModel implements NamedModel {
     return "It has ended with the effects " + String.join(", ", effects) + ".";
   }
 
-  private static String times(int effect) {
-    return effect == 0 ? "never" : effect == 1 ? "once" : effect == 2 ? "twice" : effect + " times";
+  /** Puts into words how often a step has taken effect. */
+  private static String times(int effectCount) {
+    return effectCount == 0
+        ? "never"
+        : effectCount == 1 ? "once" : effectCount == 2 ? "twice" : effectCount + " times";
   }
 }

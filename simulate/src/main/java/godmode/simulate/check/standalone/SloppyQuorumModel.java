@@ -23,6 +23,8 @@ public final class SloppyQuorumModel implements NamedModel {
 
   @Override
   public Scenario<?, ?> scenario(ModelParameters parameters) {
+    // "homes" nodes own the item, and the writer may be cut off from "cuts" of them. "hands" turns
+    // on hinted handoff: another node keeps the write for an unreachable home node.
     SloppyQuorum model =
         new SloppyQuorum(
             parameters.number("homes", 3),

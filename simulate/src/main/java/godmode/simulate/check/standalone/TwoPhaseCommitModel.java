@@ -29,9 +29,12 @@ public final class TwoPhaseCommitModel implements NamedModel {
   public Scenario<?, ?> scenario(ModelParameters parameters) {
     TwoPhaseCommit model =
         new TwoPhaseCommit(parameters.number("managers", 2), parameters.number("crashes", 1));
+    // Whether a prepared database may wait forever for the coordinator without a violation.
     boolean mayBlock = parameters.flag("may-block", false);
     // A bit mask with one bit for each manager.
     int allManagers = (1 << model.managers()) - 1;
+    // ATOMIC only forbids differing outcomes. The second invariant also forbids a prepared database
+    // that is stuck. Each resource manager of the model is a database.
     return new Scenario<>(
         model,
         mayBlock

@@ -42,6 +42,7 @@ final class ActorNames {
         design.linksTo(cluster.id()).stream()
             .sorted(Comparator.comparing(link -> rank(design, link)))
             .map(DependencyLink::source)
+            // Links among the members of the cluster do not make it its own client.
             .filter(source -> !source.equals(cluster.id()))
             .distinct()
             .toList();
@@ -51,6 +52,7 @@ final class ActorNames {
   /** Sorts services before other clients, and among each of these the writers first. */
   private static int rank(Design design, DependencyLink link) {
     boolean isService = design.service(link.source()).isPresent();
+    // A DATA link connects to a database or another store, and counts as writing to it.
     boolean isWriter = link.kind() == ConnectionKind.PUBLISH || link.kind() == ConnectionKind.DATA;
     return (isService ? 0 : 2) + (isWriter ? 0 : 1);
   }
@@ -79,6 +81,10 @@ final class ActorNames {
         .or(() -> membersUnlessDisputed(store.fact(Attributes.REPLICATION_FACTOR), store));
   }
 
+  /**
+   * Returns the member count as a substitute for the replication factor. If files set contradictory
+   * factors, one of them applies, so the member count is no substitute.
+   */
   private static Optional<Integer> membersUnlessDisputed(Fact<Integer> factor, Cluster store) {
     return factor instanceof Fact.Disputed
         ? Optional.empty()

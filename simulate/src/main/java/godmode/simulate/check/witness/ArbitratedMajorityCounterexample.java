@@ -41,6 +41,7 @@ public final class ArbitratedMajorityCounterexample implements CounterexampleSce
   private static Optional<Scenario<?, ?>> scenario(
       Cluster store, Design design, int arbiters, int voters) {
     int dataMembers = voters - arbiters;
+    // A failover needs a second member with data.
     if (dataMembers < 2 || dataMembers > DATA_MEMBERS_MAX) {
       return Optional.empty();
     }

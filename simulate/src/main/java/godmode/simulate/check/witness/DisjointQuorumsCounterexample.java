@@ -57,6 +57,10 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
             model, QuorumRegister.FRESH, QuorumRegister.GOALS, new Story(model, store, design)));
   }
 
+  /**
+   * Whether the design record accepts reads that miss the latest write; a stale read is then no
+   * violation.
+   */
   private static boolean allowsStaleReads(Cluster store) {
     return store
         .fact(Attributes.READS)
@@ -104,8 +108,14 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
       return clients.get(clients.size() - 1);
     }
 
+    /**
+     * Describes a step. {@code acknowledged()} grows in the step that completes the write quorum,
+     * and {@code fault} tells whether the step is an injected fault. The last two texts of a step
+     * are its receiver and its state change; both are empty if there is none.
+     */
     @Override
     public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
+      // The node is -1 in the steps that only start a write or a read.
       String node =
           action.node() < 0
               ? store.id()
@@ -140,6 +150,7 @@ public final class DisjointQuorumsCounterexample implements CounterexampleScenar
         String node, Action action, State before, State after, boolean fault) {
       Reader reader = after.readers().get(action.by());
       String answerText = "answers v" + before.version(action.node());
+      // shown() is the version that the reader returned, or -1 while it waits for more answers.
       return new Counterexample.Step(
           node,
           reader.shown() < 0

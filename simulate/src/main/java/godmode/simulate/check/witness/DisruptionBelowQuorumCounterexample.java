@@ -28,6 +28,7 @@ public final class DisruptionBelowQuorumCounterexample implements Counterexample
       return Optional.empty();
     }
     StoreAnalysis store = FailureModel.of(design, cluster);
+    // The number of voters that the PodDisruptionBudget lets node drains evict at once.
     Optional<Integer> allowedEvictions = store.voterGroup().drainTakes().value();
     return FailureDomains.voters(store)
         .flatMap(n -> allowedEvictions.map(evicted -> scenario(cluster, n, evicted)));
@@ -40,6 +41,8 @@ public final class DisruptionBelowQuorumCounterexample implements Counterexample
         model,
         NodeDrain.servesAndEnds(model),
         NodeDrain.GOALS,
+        // A violation is either a drain that is stuck or a lost quorum; away() is the bit mask of
+        // the evicted voters.
         new ScenarioText<>(
             "While the nodes of "
                 + cluster.id()

@@ -12,7 +12,9 @@ import java.util.function.Function;
 /**
  * Describes an election on each side of a partition.
  *
+ * @param cluster the cluster whose members vote
  * @param office what is elected: {@code leader}, {@code master}
+ * @param claim the guarantee that is checked, as a sentence
  * @param wrong describes the violation in the final state, as a sentence
  */
 record ElectionNarrator(
@@ -37,6 +39,10 @@ record ElectionNarrator(
         "no voter fails");
   }
 
+  /**
+   * Describes a step; {@code fault} tells whether it is an injected fault. A step has an actor, an
+   * action, a receiver and a state change, of which the last two may be empty.
+   */
   @Override
   public Step describe(State before, Action action, State after, boolean fault) {
     int allVoters = (1 << model.voters()) - 1;

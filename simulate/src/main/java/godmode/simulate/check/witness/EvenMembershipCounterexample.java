@@ -32,6 +32,7 @@ public final class EvenMembershipCounterexample implements CounterexampleScenari
         .replication()
         .voters()
         .value()
+        // A partition into two sides needs at least two voters.
         .filter(n -> n > 1 && n <= VOTERS_MAX)
         .map(
             voters -> {
@@ -54,6 +55,7 @@ public final class EvenMembershipCounterexample implements CounterexampleScenari
   }
 
   private static String ending(MajorityVoters model, State last) {
+    // other() is the bit mask of the voters on one of the two sides.
     int otherSideSize = Integer.bitCount(last.other());
     return "Neither side can elect a leader during the partition: "
         + (model.voters() - otherSideSize)

@@ -25,6 +25,8 @@ final class FailoverScenario {
         model,
         PrimaryIsolation.ALONE,
         PrimaryIsolation.GOALS,
+        // model.copies() is the number of replicas that must have a write before it is
+        // acknowledged. Node 0 is the old primary, and node 1 the one that is promoted.
         new ScenarioText<>(
             "No member of " + cluster.id() + " acknowledges a write while another one is primary.",
             List.of(

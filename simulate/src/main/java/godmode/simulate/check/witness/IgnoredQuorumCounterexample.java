@@ -17,6 +17,8 @@ import java.util.Set;
 /** The scenario for the rule {@code ignored-quorum}: both sides of a partition keep operating. */
 @AutoService(CounterexampleScenario.class)
 public final class IgnoredQuorumCounterexample implements CounterexampleScenario {
+
+  /** The most members that the model supports. */
   private static final int MEMBERS_MAX = 9;
 
   /** Galera's settings with which a side that is not a majority never stops. */
@@ -35,6 +37,8 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
     }
     Optional<Integer> members =
         cluster.fact(Attributes.MEMBERS).value().filter(n -> n >= 2 && n <= MEMBERS_MAX);
+    // QUORUM_OVERRIDE names a setting that lets members continue without a majority. If the files
+    // contradict each other about it, it has no value, and there is no scenario.
     if (!(cluster.fact(Attributes.QUORUM_OVERRIDE) instanceof Fact.Unknown)) {
       return members.flatMap(
           n ->
@@ -51,19 +55,20 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
         .isPresent()) {
       return Optional.empty();
     }
+    // The model covers only these two modes: both sides continue, or the minority stops.
     Optional<String> handling =
         cluster
             .fact(Attributes.PARTITION_HANDLING)
             .value()
-            .filter(word -> word.equals("ignore") || word.equals("pause_minority"));
+            .filter(mode -> mode.equals("ignore") || mode.equals("pause_minority"));
     return members.flatMap(
         n ->
             handling.map(
-                word ->
+                mode ->
                     split(
                         cluster,
-                        new SplitCluster(n, word.equals("pause_minority"), /* begins= */ false),
-                        "cluster_partition_handling=" + word)));
+                        new SplitCluster(n, mode.equals("pause_minority"), /* begins= */ false),
+                        "cluster_partition_handling=" + mode)));
   }
 
   /**
@@ -73,7 +78,8 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
   private static Scenario<?, ?> overridden(Cluster cluster, int members, String setting) {
     return split(
         cluster,
-        new SplitCluster(members, !NEVER_PAUSING_SETTINGS.contains(setting), /* begins= */ true),
+        new SplitCluster(
+            members, /* pauses= */ !NEVER_PAUSING_SETTINGS.contains(setting), /* begins= */ true),
         setting + " is set");
   }
 
@@ -104,6 +110,7 @@ public final class IgnoredQuorumCounterexample implements CounterexampleScenario
       List<String> nodes,
       int allMembers,
       String changedThing) {
+    // other() is the bit mask of the members on side 1; the remaining ones are on side 0.
     int sideMembers = action.side() == 1 ? after.other() : allMembers & ~after.other();
     String side = ActorNames.set(nodes, sideMembers);
     return switch (action.act()) {

@@ -16,6 +16,8 @@ import java.util.Optional;
  * Builds the models of a Kafka partition, from a broker's defaults or from a topic's own settings.
  */
 final class KafkaPartitionModels {
+
+  /** The most replicas that the model supports. */
   private static final int COPIES_MAX = 7;
 
   private KafkaPartitionModels() {}
@@ -29,7 +31,14 @@ final class KafkaPartitionModels {
    * @param min the value of {@code min.insync.replicas}
    */
   record Partition(String name, Cluster broker, int copies, int min) {
-    /** The scenario with these failures. */
+
+    /**
+     * Returns the scenario that checks a model of this partition.
+     *
+     * @param claim the guarantee that is checked, as a sentence
+     * @param property the same guarantee as a condition on states
+     * @param assumed the assumptions about unconfigured values, as clauses
+     */
     Optional<Scenario<?, ?>> scenario(
         Design design,
         String claim,
@@ -73,9 +82,11 @@ final class KafkaPartitionModels {
     }
     Fact<Integer> copies = topic.fact(Attributes.REPLICATION_FACTOR);
     Fact<Integer> minInSync = topic.fact(Attributes.MIN_INSYNC_REPLICAS);
+    // A topic that sets neither number is covered by the scenario of its broker.
     if (!ActorNames.isWritten(copies) && !ActorNames.isWritten(minInSync)) {
       return Optional.empty();
     }
+    // A topic inherits a number only if it has none, not if its files contradict each other.
     return of(
         "topic " + topic.id(),
         topic.broker(),
@@ -99,6 +110,7 @@ final class KafkaPartitionModels {
   /** The scenario in which one broker is down and a producer may block. */
   static Optional<Scenario<?, ?>> withOneAway(Partition partition, Design design) {
     return partition.scenario(
+        // Stopping the only replica blocks any producer, so no broker stops in that case.
         design,
         "A record sent with acks=all to "
             + partition.name()

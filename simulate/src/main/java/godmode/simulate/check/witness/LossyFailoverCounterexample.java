@@ -16,6 +16,8 @@ import java.util.Optional;
 /** An acknowledged write is missing from the new primary after a failover. */
 @AutoService(CounterexampleScenario.class)
 public final class LossyFailoverCounterexample implements CounterexampleScenario {
+
+  /** The most replicas that the model supports besides the primary. */
   private static final int REPLICAS_MAX = 4;
 
   @Override
@@ -29,6 +31,7 @@ public final class LossyFailoverCounterexample implements CounterexampleScenario
       return Optional.empty();
     }
     Fact<Integer> sentinels = store.fact(Attributes.SENTINELS);
+    // Only a Redis primary that Sentinels watch has this fact, even if its value is disputed.
     if (!(sentinels instanceof Fact.Unknown)) {
       Optional<Integer> quorum = store.fact(Attributes.SENTINEL_QUORUM).value();
       return sentinels
@@ -36,6 +39,7 @@ public final class LossyFailoverCounterexample implements CounterexampleScenario
           .filter(n -> quorum.filter(wanted -> wanted > n).isEmpty()) // else none is promoted
           .map(n -> sentinelScenario(store, design, n));
     }
+    // Only a recovery point objective (RPO) of zero forbids every loss of data.
     boolean mayLoseData = store.fact(Attributes.RPO).value().filter(Duration::isZero).isEmpty();
     return store
         .fact(Attributes.REPLICATION_MODE)
@@ -45,17 +49,23 @@ public final class LossyFailoverCounterexample implements CounterexampleScenario
         .map(
             mode ->
                 replicatedWriteScenario(
-                    store, design, mode == ReplicationMode.SYNCHRONOUS ? 1 : 0));
+                    store,
+                    design,
+                    /* awaitedReplicas= */ mode == ReplicationMode.SYNCHRONOUS ? 1 : 0));
   }
 
   private static Scenario<?, ?> sentinelScenario(Cluster store, Design design, int sentinels) {
     // With min-replicas-to-write, a Redis primary that reaches no replica rejects writes.
     boolean stopsWhenIsolated =
         store.fact(Attributes.MIN_REPLICAS_TO_WRITE).value().filter(n -> n > 0).isPresent();
+    // Such a primary avoids a split brain, but it can still lose the writes that it has not yet
+    // replicated. That violates the design only if it tolerates no data loss (an RPO of zero).
     if (stopsWhenIsolated
         && store.fact(Attributes.RPO).value().filter(Duration::isZero).isPresent()) {
       return replicatedWriteScenario(
-          store, design, 0); // no server of Redis waits for a copy before it answers
+          store,
+          design,
+          /* awaitedReplicas= */ 0); // no server of Redis waits for a copy before it answers
     }
     return FailoverScenario.scenario(
         new PrimaryIsolation(
@@ -85,6 +95,6 @@ public final class LossyFailoverCounterexample implements CounterexampleScenario
             /* failover= */ true),
         store,
         design,
-        "");
+        /* waitReason= */ "");
   }
 }

@@ -14,6 +14,8 @@ import java.util.Optional;
 /** An Elasticsearch partition in which each side has as many nodes as the setting requires. */
 @AutoService(CounterexampleScenario.class)
 public final class MinorityElectionCounterexample implements CounterexampleScenario {
+
+  /** The most voters that the model supports. */
   private static final int NODES_MAX = 9;
 
   /**

@@ -23,6 +23,7 @@ public final class NodeQuorumLossCounterexample implements CounterexampleScenari
       return Optional.empty();
     }
     StoreAnalysis store = FailureModel.of(design, cluster);
+    // onOneNode() is the most voters that the files allow on one node.
     return FailureDomains.places(store, store.voterGroup().onOneNode())
         .map(places -> FailureDomains.scenario(cluster, "node", places));
   }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 /**
  * Describes the actions on one partition of a topic.
  *
+ * @param claim the guarantee that is checked, as a sentence
  * @param partition what it is a partition of: {@code topic orders}, or the broker
  * @param producer the producer's name
  * @param brokers the names of the replicas
@@ -42,6 +43,7 @@ record PartitionNarrator(
           case 1 -> "a broker stops once";
           default -> "brokers stop " + model.stops() + " times";
         });
+    // disks() is the number of brokers that may lose their disk.
     bounds.add(
         model.disks() == 0
             ? "no disk is lost"
@@ -112,6 +114,10 @@ record PartitionNarrator(
     };
   }
 
+  /**
+   * Creates a step. The receiver ({@code target}) and the visible state change are empty if there
+   * is none, and {@code fault} marks an injected fault.
+   */
   private static Counterexample.Step step(
       String actor, String action, String target, String change, boolean fault) {
     return new Counterexample.Step(actor, action, target, change, fault);
@@ -129,6 +135,7 @@ record PartitionNarrator(
 
   @Override
   public String ending(State last, boolean stuck) {
+    // The execution is stuck if the producer still waits and only faults can happen.
     if (stuck) {
       return ActorNames.first(producer)
           + " waits, and its writes fail until a broker is back: "
@@ -138,6 +145,7 @@ record PartitionNarrator(
           + model.min()
           + ".";
     }
+    // Otherwise an acknowledged record was lost; the leader is -1 if the partition has none.
     return last.leader() < 0
         ? "No disk holds the acknowledged record of " + producer + "."
         : brokers.get(last.leader())

@@ -50,6 +50,7 @@ final class ReplicatedWriteScenario {
     if (model.arbiters() > 0) {
       bounds.add(ActorNames.count(model.arbiters(), "arbiter", "arbiters"));
     }
+    // waits() is the number of replicas that must have a write before it is acknowledged.
     bounds.add(
         "a write waits for "
             + (model.waits() == 0
