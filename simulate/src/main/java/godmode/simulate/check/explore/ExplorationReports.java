@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes search results in the terms of their scenarios. */
+/**
+ * Describes the results of the model checker in the terms of their scenarios. {@code W} is the type
+ * of a model's states, and {@code A} the type of its actions.
+ */
 public final class ExplorationReports {
   private ExplorationReports() {}
 
@@ -18,13 +21,16 @@ public final class ExplorationReports {
     ExplorationResult<W, A> result =
         scenario
             .packed()
-            .map(packed -> PackedExplorer.explore(scenario, packed, budget))
+            // A packed model, whose states are arrays of longs, is preferred because it needs less
+            // memory.
+            .map(packedModel -> PackedExplorer.explore(scenario, packedModel, budget))
             .orElseGet(() -> Explorer.explore(scenario, budget));
     if (result instanceof ExplorationResult.Counterexample<W, A> execution) {
       return new CounterexampleSearchResult.Found(
           narrate(execution, narrator, /* endsInViolation= */ true));
     }
     if (result instanceof ExplorationResult.Exhausted<W, A> exhausted) {
+      // Goals are states that must be reachable, so that the result is not vacuous.
       List<String> reachedGoals =
           new ArrayList<>(scenario.goals().stream().map(ReachabilityGoal::name).toList());
       reachedGoals.removeAll(exhausted.missed());
@@ -41,15 +47,17 @@ public final class ExplorationReports {
   }
 
   /**
-   * Replays one execution.
+   * Replays one execution; empty if the token is invalid.
    *
-   * @param token the choices, as a counterexample names them
+   * @param token the index of the transition taken in each state, such as {@code 0.2.1}
    */
   public static <W extends Record, A> Optional<Counterexample> replay(
       Scenario<W, A> scenario, String token) {
     return Explorer.replay(scenario, token)
         .map(
             execution -> {
+              // A replayed execution may end anywhere: in a deadlock, in an unsafe state, or in
+              // neither.
               boolean endsInViolation =
                   execution.stuck() || !scenario.property().holds().test(execution.last());
               return narrate(execution, scenario.narrator(), endsInViolation);

@@ -4,7 +4,12 @@ import godmode.core.review.CounterexampleFinder.Limit;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The result of a state-space search. */
+/**
+ * The result of a state-space search.
+ *
+ * @param <W> a state of the model
+ * @param <A> an action, which labels a transition
+ */
 public sealed interface ExplorationResult<W, A> {
   /** The number of distinct states visited. */
   int states();
@@ -12,6 +17,9 @@ public sealed interface ExplorationResult<W, A> {
   /**
    * One transition of an execution.
    *
+   * @param before the state in which the action is taken
+   * @param after the state that results
+   * @param fault whether the action is a fault, such as a crash, rather than a step of the system
    * @param choice its index among the transitions of its state, from 0
    */
   record Transition<W, A>(W before, A action, W after, boolean fault, int choice) {}
@@ -19,7 +27,9 @@ public sealed interface ExplorationResult<W, A> {
   /**
    * A shortest execution that violates the property.
    *
+   * @param schedule the transitions from the initial state, in order
    * @param stuck whether it ends in a deadlock
+   * @param states the number of distinct states visited
    */
   record Counterexample<W, A>(List<Transition<W, A>> schedule, boolean stuck, int states)
       implements ExplorationResult<W, A> {
@@ -45,7 +55,7 @@ public sealed interface ExplorationResult<W, A> {
    *
    * @param transitions the number of transitions
    * @param depth the greatest distance from the initial state
-   * @param missed the names of the unreached goals
+   * @param missed the names of the goals, states that should be reachable, that were not reached
    */
   record Exhausted<W, A>(int states, long transitions, int depth, List<String> missed)
       implements ExplorationResult<W, A> {
@@ -57,7 +67,7 @@ public sealed interface ExplorationResult<W, A> {
   /**
    * The search reached a limit.
    *
-   * @param depth all shorter executions were checked
+   * @param depth the number of transitions below which all executions were checked
    * @param limit the limit that was reached
    */
   record BudgetSpent<W, A>(int states, int depth, Limit limit) implements ExplorationResult<W, A> {}

@@ -9,7 +9,11 @@ import java.util.Optional;
 
 /**
  * Visits every reachable state of a model, breadth first on one thread, so that the counterexample
- * is a shortest one and the same on every run.
+ * is a shortest one and the same on every run. A state is a deadlock if an actor waits and only
+ * faults are enabled.
+ *
+ * @param <W> a state of the model
+ * @param <A> an action, which labels a transition
  */
 public final class Explorer<W extends Record, A> {
 
@@ -19,7 +23,12 @@ public final class Explorer<W extends Record, A> {
   private final Scenario<W, A> scenario;
   private final VisitedStates<W> visited = new VisitedStates<>();
   private final Offered<W, A> successors = new Offered<>();
+
+  /**
+   * For each goal of the scenario, a state that must be reachable, whether the search has met it.
+   */
   private final boolean[] isGoalReached;
+
   private long transitionCount;
 
   private Explorer(Scenario<W, A> scenario) {
@@ -36,7 +45,7 @@ public final class Explorer<W extends Record, A> {
   /**
    * Replays one execution.
    *
-   * @param token choices, as {@code 0.2.1}
+   * @param token the index of the transition to take in each state, such as {@code 0.2.1}
    * @return empty if the token is malformed or has an invalid choice
    */
   public static <W extends Record, A> Optional<ExplorationResult.Counterexample<W, A>> replay(
@@ -68,7 +77,7 @@ public final class Explorer<W extends Record, A> {
     if (!scenario.property().holds().test(start)) {
       throw new IllegalStateException("the property does not hold at the start: " + start);
     }
-    add(start, 0);
+    add(start, /* parent= */ 0);
     // States are numbered in the order of discovery, so each depth is one range that ends at
     // levelEnd.
     int levelEnd = 1;
@@ -83,18 +92,19 @@ public final class Explorer<W extends Record, A> {
         return new ExplorationResult.BudgetSpent<>(visited.size(), depth, reachedLimit.get());
       }
       if (isStuck(stateIndex)) {
-        return counterexample(stateIndex, true);
+        return counterexample(stateIndex, /* stuck= */ true);
       }
       int violatingIndex = expand(stateIndex);
       if (violatingIndex >= 0) {
         return earlierStuck(stateIndex, levelEnd)
-            .orElseGet(() -> counterexample(violatingIndex, false));
+            .orElseGet(() -> counterexample(violatingIndex, /* stuck= */ false));
       }
     }
     return new ExplorationResult.Exhausted<>(visited.size(), transitionCount, depth, missedGoals());
   }
 
   private Optional<Limit> reachedLimit(Budget budget, int stateIndex, int depth) {
+    // The watch receives the progress, and tells whether the user has stopped the search.
     if (stateIndex % STOP_CHECK_STATES == 0 && budget.watch().stops(visited.size(), depth)) {
       return Optional.of(Limit.WATCH);
     }
@@ -112,6 +122,7 @@ public final class Explorer<W extends Record, A> {
   private int expand(int stateIndex) {
     transitionCount += successors.size();
     for (int i = 0; i < successors.size(); i++) {
+      // Symmetric states are stored as one representative. Only a new state needs to be checked.
       W next = scenario.model().canonical(successors.next(i));
       if (add(next, stateIndex) && !scenario.property().holds().test(next)) {
         return visited.size() - 1;
@@ -120,6 +131,7 @@ public final class Explorer<W extends Record, A> {
     return -1;
   }
 
+  /** Stores a state and marks the goals that it reaches; false if it was visited before. */
   private boolean add(W state, int parent) {
     if (!visited.add(state, parent)) {
       return false;
@@ -134,17 +146,17 @@ public final class Explorer<W extends Record, A> {
   private Optional<ExplorationResult<W, A>> earlierStuck(int parent, int levelEnd) {
     for (int stateIndex = parent + 1; stateIndex < levelEnd; stateIndex++) {
       if (isStuck(stateIndex)) {
-        return Optional.of(counterexample(stateIndex, true));
+        return Optional.of(counterexample(stateIndex, /* stuck= */ true));
       }
     }
     return Optional.empty();
   }
 
   /** Reconstructs the path to a state, or to a symmetric equivalent if only one was kept. */
-  private ExplorationResult<W, A> counterexample(int end, boolean stuck) {
+  private ExplorationResult<W, A> counterexample(int endIndex, boolean stuck) {
     List<W> path = new ArrayList<>();
     // The state with index 0 is the initial one.
-    for (int stateIndex = end; stateIndex != 0; stateIndex = visited.parent(stateIndex)) {
+    for (int stateIndex = endIndex; stateIndex != 0; stateIndex = visited.parent(stateIndex)) {
       path.add(visited.get(stateIndex));
     }
     Collections.reverse(path);
@@ -176,7 +188,7 @@ public final class Explorer<W extends Record, A> {
   private static final class Offered<W extends Record, A> implements Successors<W, A> {
     private final List<A> actions = new ArrayList<>();
     private final List<W> nextStates = new ArrayList<>();
-    private final List<Boolean> faults = new ArrayList<>();
+    private final List<Boolean> isFaultByChoice = new ArrayList<>();
 
     /** Whether any transition is a step of the system, as opposed to a fault. */
     private boolean hasStep;
@@ -184,7 +196,7 @@ public final class Explorer<W extends Record, A> {
     void fill(Model<W, A> model, W state) {
       actions.clear();
       nextStates.clear();
-      faults.clear();
+      isFaultByChoice.clear();
       hasStep = false;
       model.moves(state, this);
     }
@@ -192,18 +204,18 @@ public final class Explorer<W extends Record, A> {
     @Override
     public void step(A action, W next) {
       hasStep = true;
-      add(action, next, false);
+      add(action, next, /* fault= */ false);
     }
 
     @Override
     public void fault(A action, W next) {
-      add(action, next, true);
+      add(action, next, /* fault= */ true);
     }
 
     private void add(A action, W next, boolean fault) {
       actions.add(action);
       nextStates.add(next);
-      faults.add(fault);
+      isFaultByChoice.add(fault);
     }
 
     int size() {
@@ -216,7 +228,7 @@ public final class Explorer<W extends Record, A> {
 
     ExplorationResult.Transition<W, A> taken(W before, int choice) {
       return new ExplorationResult.Transition<>(
-          before, actions.get(choice), nextStates.get(choice), faults.get(choice), choice);
+          before, actions.get(choice), nextStates.get(choice), isFaultByChoice.get(choice), choice);
     }
   }
 }

@@ -3,8 +3,9 @@ package godmode.simulate.check.explore;
 import java.util.function.Predicate;
 
 /**
- * A property that must hold in every state.
+ * A property that must hold in every state of a model.
  *
+ * @param <W> a state of the model
  * @param holds whether the state is safe
  * @param waits whether an actor is waiting, in which case a transition other than a fault must be
  *     enabled

@@ -37,6 +37,7 @@ final class MemoryEstimate {
       } else if (type == boolean.class || type == byte.class) {
         bytes += 1;
       } else {
+        // The remaining primitives are counted as ints, which overestimates short and char.
         bytes += type.isPrimitive() ? Integer.BYTES : REFERENCE_BYTES + of(read(component, state));
       }
     }

@@ -13,7 +13,7 @@ public interface Model<W extends Record, A> {
   W start();
 
   /** Lists all enabled transitions. */
-  void moves(W state, Successors<W, A> out);
+  void moves(W state, Successors<W, A> successors);
 
   /**
    * The representative of all states that differ only by a permutation of equal nodes. The search

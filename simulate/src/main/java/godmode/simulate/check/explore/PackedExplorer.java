@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
 /**
  * The search of {@link Explorer} on packed states, with the same order and results. States are
  * stored consecutively in chunks of longs, found by open addressing, and compared in full.
+ *
+ * @param <W> an unpacked state of the model
+ * @param <A> an action, which labels a transition
  */
 public final class PackedExplorer<W extends Record, A> {
 
@@ -22,8 +25,15 @@ public final class PackedExplorer<W extends Record, A> {
   private final PackedModel<W> model;
   private final int longsPerState;
   private final PackedStateSet visited;
+
+  /**
+   * For each goal of the scenario, a state that must be reachable, whether the search has met it.
+   */
   private final boolean[] isGoalReached;
+
+  /** The buffer for the state whose transitions are being listed. */
   private final long[] currentState;
+
   private final Expansion expansion;
   private long transitionCount;
   private int unreachedGoalCount;
@@ -51,7 +61,11 @@ public final class PackedExplorer<W extends Record, A> {
     if (!model.holds(start)) {
       throw new IllegalStateException("the property does not hold at the start");
     }
-    visited.add(start, 0, PackedStateSet.hash(start, 0, longsPerState), 0);
+    visited.add(
+        start,
+        /* stateOffset= */ 0,
+        PackedStateSet.hash(start, /* stateOffset= */ 0, longsPerState),
+        /* parent= */ 0);
     markReachedGoals(start);
     // States are numbered in the order of discovery, so each depth is one range that ends at
     // levelEnd.
@@ -67,18 +81,19 @@ public final class PackedExplorer<W extends Record, A> {
         return new ExplorationResult.BudgetSpent<>(visited.size(), depth, reachedLimit.get());
       }
       if (expansion.isStuck(stateIndex)) {
-        return counterexample(stateIndex, true);
+        return counterexample(stateIndex, /* stuck= */ true);
       }
       int violatingIndex = expansion.expand(stateIndex);
       if (violatingIndex >= 0) {
-        int end = earlierStuck(stateIndex, levelEnd, violatingIndex);
-        return counterexample(end, end != violatingIndex);
+        int endIndex = earlierStuck(stateIndex, levelEnd, violatingIndex);
+        return counterexample(endIndex, /* stuck= */ endIndex != violatingIndex);
       }
     }
     return new ExplorationResult.Exhausted<>(visited.size(), transitionCount, depth, missedGoals());
   }
 
   private Optional<Limit> reachedLimit(Budget budget, int stateIndex, int depth) {
+    // The watch receives the progress, and tells whether the user has stopped the search.
     if (stateIndex % STOP_CHECK_STATES == 0 && budget.watch().stops(visited.size(), depth)) {
       return Optional.of(Limit.WATCH);
     }
@@ -95,8 +110,8 @@ public final class PackedExplorer<W extends Record, A> {
     return violatingIndex;
   }
 
-  private void markReachedGoals(long[] next) {
-    W unpacked = model.unpack(next);
+  private void markReachedGoals(long[] packedState) {
+    W unpacked = model.unpack(packedState);
     for (int i = 0; i < isGoalReached.length; i++) {
       if (!isGoalReached[i] && scenario.goals().get(i).reached().test(unpacked)) {
         isGoalReached[i] = true;
@@ -106,10 +121,10 @@ public final class PackedExplorer<W extends Record, A> {
   }
 
   /** Finds the choices that lead to a state; the scenario replays and describes them. */
-  private ExplorationResult<W, A> counterexample(int end, boolean stuck) {
+  private ExplorationResult<W, A> counterexample(int endIndex, boolean stuck) {
     List<Integer> path = new ArrayList<>();
     // The state with index 0 is the initial one.
-    for (int stateIndex = end; stateIndex != 0; stateIndex = visited.parent(stateIndex)) {
+    for (int stateIndex = endIndex; stateIndex != 0; stateIndex = visited.parent(stateIndex)) {
       path.add(stateIndex);
     }
     Collections.reverse(path);
@@ -122,6 +137,7 @@ public final class PackedExplorer<W extends Record, A> {
       choices.add(towards.choice);
       System.arraycopy(towards.matchingState, 0, current, 0, longsPerState);
     }
+    // The initial state is itself a deadlock, and an empty token cannot be replayed.
     if (choices.isEmpty()) {
       return new ExplorationResult.Counterexample<>(List.of(), stuck, visited.size());
     }
@@ -148,25 +164,34 @@ public final class PackedExplorer<W extends Record, A> {
    * prefetched together.
    */
   private final class Expansion implements PackedSuccessors {
+
+    /** The buffer into which the model writes each successor. */
     private final long[] next = new long[longsPerState];
 
     /** The successors, one after the other. It starts with room for 64 and grows. */
     private long[] collectedStates = new long[longsPerState << 6];
 
+    /** The hash of each collected successor. */
     private long[] hashes = new long[1 << 6];
-    private int count;
+
+    private int successorCount;
+
+    /** Whether any transition is a step of the system, as opposed to a fault. */
     private boolean hasStep;
+
+    /** Whether successors are stored; a check for a deadlock needs only the kinds of transition. */
     private boolean isCollecting;
 
     /** The index of a violating successor, or -1. Later successors are skipped. */
     int expand(int stateIndex) {
-      begin(stateIndex, true);
-      transitionCount += count;
-      visited.fetch(hashes, count);
-      for (int i = 0; i < count; i++) {
+      begin(stateIndex, /* collects= */ true);
+      transitionCount += successorCount;
+      visited.fetch(hashes, successorCount);
+      for (int i = 0; i < successorCount; i++) {
         int index = visited.add(collectedStates, i * longsPerState, hashes[i], stateIndex);
         if (index != PackedStateSet.KNOWN) {
           System.arraycopy(collectedStates, i * longsPerState, next, 0, longsPerState);
+          // Goals need the state unpacked, which is skipped once all are reached.
           if (unreachedGoalCount > 0) {
             markReachedGoals(next);
           }
@@ -184,13 +209,13 @@ public final class PackedExplorer<W extends Record, A> {
       if (!model.waits(currentState)) {
         return false;
       }
-      begin(stateIndex, false);
+      begin(stateIndex, /* collects= */ false);
       return !hasStep;
     }
 
     private void begin(int stateIndex, boolean collects) {
       visited.load(stateIndex, currentState);
-      count = 0;
+      successorCount = 0;
       hasStep = false;
       isCollecting = collects;
       System.arraycopy(currentState, 0, next, 0, longsPerState);
@@ -216,15 +241,15 @@ public final class PackedExplorer<W extends Record, A> {
     private void take() {
       if (isCollecting) {
         model.canonical(next);
-        if (count == hashes.length) {
-          hashes = Arrays.copyOf(hashes, 2 * count);
+        if (successorCount == hashes.length) {
+          hashes = Arrays.copyOf(hashes, 2 * successorCount);
           collectedStates = Arrays.copyOf(collectedStates, 2 * collectedStates.length);
         }
-        hashes[count] = PackedStateSet.hash(next, 0, longsPerState);
+        hashes[successorCount] = PackedStateSet.hash(next, 0, longsPerState);
         for (int i = 0; i < longsPerState; i++) {
-          collectedStates[count * longsPerState + i] = next[i];
+          collectedStates[successorCount * longsPerState + i] = next[i];
         }
-        count++;
+        successorCount++;
       }
       // The model expects the buffer to hold the current state again for its next transition.
       for (int i = 0; i < longsPerState; i++) {
@@ -235,10 +260,19 @@ public final class PackedExplorer<W extends Record, A> {
 
   /** Finds the transition to a known state or a symmetric equivalent. */
   private final class Towards implements PackedSuccessors {
+
+    /** The buffer into which the model writes each successor. */
     private final long[] next = new long[longsPerState];
+
+    /** The successor that matches, before it is replaced by its symmetric representative. */
     private final long[] matchingState = new long[longsPerState];
+
     private final long[] canonicalState = new long[longsPerState];
+
+    /** The state whose transitions are searched. */
     private final long[] from;
+
+    /** The index of the wanted state among the visited ones. */
     private final int targetIndex;
 
     /** The index of the matching transition; -1 until it is found. */

@@ -11,20 +11,34 @@ final class PackedStateSet {
   /** Returned for a state that was already visited. */
   static final int KNOWN = -1;
 
+  /** The base-2 logarithm of the number of states in a chunk. */
   private static final int CHUNK_BITS = 14;
+
   private static final int STATES_PER_CHUNK = 1 << CHUNK_BITS;
+
+  /** The base-2 logarithm of the initial number of cells. */
   private static final int CELL_BITS_MIN = 12;
 
   private final int longsPerState;
+
+  /** The states in discovery order, in arrays of fixed size so that growing copies no states. */
   private long[][] chunks = new long[16][];
+
+  /** For each state's index, the index of the state from which it was first reached. */
   private int[] parents = new int[STATES_PER_CHUNK];
+
+  /** The hash table. Each cell is {@code longsPerState} longs, and holds a whole state. */
   private long[] cells;
 
   /** How far a hash is shifted right to leave the number of its cell. */
   private int shift = Long.SIZE - CELL_BITS_MIN;
 
+  /** Whether the all-zero state, which the table cannot show, was visited. */
   private boolean hasZeroState;
+
   private int size;
+
+  /** The XOR of all prefetched values; it only keeps the compiler from removing those reads. */
   private long prefetchChecksum;
 
   /** Creates an empty set for states of this many longs. */
@@ -53,9 +67,9 @@ final class PackedStateSet {
    * The MurmurHash3 finalizer over all longs of a state. Its high bits select the cell, so that
    * cells keep their order when the table doubles.
    */
-  static long hash(long[] states, int from, int longsPerState) {
+  static long hash(long[] states, int stateOffset, int longsPerState) {
     long hash = 0;
-    for (int i = from; i < from + longsPerState; i++) {
+    for (int i = stateOffset; i < stateOffset + longsPerState; i++) {
       hash = (hash ^ states[i]) * 0xff51afd7ed558ccdL;
       hash = (hash ^ (hash >>> 33)) * 0xc4ceb9fe1a85ec53L;
     }
@@ -74,26 +88,27 @@ final class PackedStateSet {
   /**
    * The index of a new state, or {@link #KNOWN}.
    *
-   * @param from where in the array the state begins
+   * @param stateOffset where in the array the state begins
    * @param hash of the state
    * @param parent the state it was reached from
    */
-  int add(long[] source, int from, long hash, int parent) {
-    int cell = (int) (hash >>> shift) * longsPerState;
-    while (!isFree(cells, cell)) {
-      if (isSame(cells, cell, source, from)) {
+  int add(long[] source, int stateOffset, long hash, int parent) {
+    int cellOffset = (int) (hash >>> shift) * longsPerState;
+    while (!isFree(cells, cellOffset)) {
+      if (isSame(cells, cellOffset, source, stateOffset)) {
         return KNOWN;
       }
-      cell = nextCell(cell);
+      cellOffset = nextCell(cellOffset);
     }
-    if (isFree(source, from)) {
+    // The all-zero state looks like a free cell, so a flag records it.
+    if (isFree(source, stateOffset)) {
       if (hasZeroState) {
         return KNOWN;
       }
       hasZeroState = true;
     }
-    System.arraycopy(source, from, cells, cell, longsPerState);
-    int index = append(source, from, parent);
+    System.arraycopy(source, stateOffset, cells, cellOffset, longsPerState);
+    int index = append(source, stateOffset, parent);
     // The table grows when more than 3/5 of its cells are used.
     if (5L * longsPerState * size > 3L * cells.length) {
       grow();
@@ -101,9 +116,10 @@ final class PackedStateSet {
     return index;
   }
 
-  private int append(long[] source, int from, int parent) {
+  private int append(long[] source, int stateOffset, int parent) {
     int index = size++;
     int chunk = index >> CHUNK_BITS;
+    // The first state of a chunk allocates it.
     if ((index & (STATES_PER_CHUNK - 1)) == 0) {
       if (chunk == chunks.length) {
         chunks = Arrays.copyOf(chunks, 2 * chunk);
@@ -115,7 +131,7 @@ final class PackedStateSet {
     }
     System.arraycopy(
         source,
-        from,
+        stateOffset,
         chunks[chunk],
         (index & (STATES_PER_CHUNK - 1)) * longsPerState,
         longsPerState);
@@ -123,13 +139,13 @@ final class PackedStateSet {
     return index;
   }
 
-  private int nextCell(int cell) {
-    int next = cell + longsPerState;
+  private int nextCell(int cellOffset) {
+    int next = cellOffset + longsPerState;
     return next == cells.length ? 0 : next;
   }
 
-  private boolean isFree(long[] states, int from) {
-    for (int i = from; i < from + longsPerState; i++) {
+  private boolean isFree(long[] states, int stateOffset) {
+    for (int i = stateOffset; i < stateOffset + longsPerState; i++) {
       if (states[i] != 0) {
         return false;
       }
@@ -168,11 +184,11 @@ final class PackedStateSet {
     shift--;
     for (int offset = 0; offset < oldCells.length; offset += longsPerState) {
       if (!isFree(oldCells, offset)) {
-        int cell = (int) (hash(oldCells, offset, longsPerState) >>> shift) * longsPerState;
-        while (!isFree(cells, cell)) {
-          cell = nextCell(cell);
+        int cellOffset = (int) (hash(oldCells, offset, longsPerState) >>> shift) * longsPerState;
+        while (!isFree(cells, cellOffset)) {
+          cellOffset = nextCell(cellOffset);
         }
-        System.arraycopy(oldCells, offset, cells, cell, longsPerState);
+        System.arraycopy(oldCells, offset, cells, cellOffset, longsPerState);
       }
     }
   }

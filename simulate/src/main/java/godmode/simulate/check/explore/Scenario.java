@@ -6,8 +6,12 @@ import java.util.Optional;
 /**
  * A model and a property to check in all its reachable states.
  *
+ * @param <W> a state of the model
+ * @param <A> an action, which labels a transition
  * @param goals states that must be reachable, so that the result is not vacuous
- * @param packed the same model and property for large searches, where there is one
+ * @param narrator describes the actions and the result in words
+ * @param packed the same model and property with states as arrays of longs, for large searches;
+ *     empty if there is no such variant
  */
 public record Scenario<W extends Record, A>(
     Model<W, A> model,

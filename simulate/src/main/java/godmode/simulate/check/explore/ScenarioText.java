@@ -7,7 +7,12 @@ import java.util.function.BiFunction;
 /**
  * The generic description of a model, without a system's names.
  *
- * @param ending describes the violation in a final state, including a deadlock
+ * @param <W> a state of the model
+ * @param <A> an action, which labels a transition
+ * @param claim the guarantee that is checked, as a sentence
+ * @param bounds the limits of the search, as clauses such as {@code 3 copies}
+ * @param words describes each action
+ * @param ending describes the violation, given the final state and whether it is a deadlock
  */
 public record ScenarioText<W, A>(
     String claim, List<String> bounds, Words<W, A> words, BiFunction<W, Boolean, String> ending)
@@ -22,16 +27,23 @@ public record ScenarioText<W, A>(
     StepText tell(W before, A action, W after);
   }
 
-  /** The actor, action, target and state change of a step. */
+  /**
+   * One step of an execution in words.
+   *
+   * @param actor who acts, such as a broker
+   * @param action what the actor does
+   * @param target whom the action addresses; empty for a local step
+   * @param change how the state changes; empty if that is not described
+   */
   public record StepText(String actor, String action, String target, String change) {
     /** A local step. */
     public static StepText of(String actor, String action) {
-      return new StepText(actor, action, "", "");
+      return new StepText(actor, action, /* target= */ "", /* change= */ "");
     }
 
     /** A step with a target. */
     public static StepText to(String actor, String action, String target) {
-      return new StepText(actor, action, target, "");
+      return new StepText(actor, action, target, /* change= */ "");
     }
 
     /** A copy with a state change. */
@@ -41,13 +53,13 @@ public record ScenarioText<W, A>(
   }
 
   @Override
-  public Step describe(W before, A action, W after, boolean fault) {
+  public Step describe(W before, A action, W after, boolean isFault) {
     StepText text = words.tell(before, action, after);
-    return new Step(text.actor(), text.action(), text.target(), text.change(), fault);
+    return new Step(text.actor(), text.action(), text.target(), text.change(), isFault);
   }
 
   @Override
-  public String ending(W last, boolean stuck) {
-    return ending.apply(last, stuck);
+  public String ending(W finalState, boolean isDeadlock) {
+    return ending.apply(finalState, isDeadlock);
   }
 }

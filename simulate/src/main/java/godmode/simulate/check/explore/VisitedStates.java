@@ -9,17 +9,29 @@ import java.util.List;
  * by comparing whole states.
  */
 final class VisitedStates<W> {
+
+  /** Marks an empty slot. */
   private static final int FREE = -1;
+
   private static final int SLOTS_MIN = 1 << 10;
 
   /** The size of one in so many states is measured, because that needs reflection. */
   private static final int SAMPLE_INTERVAL = 1 << 8;
 
   private final List<W> states = new ArrayList<>();
+
+  /** The hash of each state, by the state's index. */
   private int[] hashes = new int[SLOTS_MIN];
+
+  /** For each state's index, the index of the state from which it was first reached. */
   private int[] parents = new int[SLOTS_MIN];
+
+  /** The hash table: each slot holds the index of a state, or {@link #FREE}. */
   private int[] slots = new int[SLOTS_MIN];
+
+  /** The total size of the sampled states. */
   private long sampledBytes;
+
   private int sampleCount;
 
   VisitedStates() {
@@ -33,6 +45,7 @@ final class VisitedStates<W> {
   /** The approximate memory of the states and tables in bytes, estimated by sampling. */
   long bytes() {
     long bytesPerState = sampleCount == 0 ? 0 : sampledBytes / sampleCount;
+    // Each state also takes a 4-byte reference in the list.
     return states.size() * (bytesPerState + Integer.BYTES)
         + (long) Integer.BYTES * (hashes.length + parents.length + slots.length);
   }
@@ -47,7 +60,7 @@ final class VisitedStates<W> {
   }
 
   /** Whether the state is new; it is then the last one. */
-  boolean add(W state, int parent) {
+  boolean add(W state, int parentIndex) {
     int hash = spread(state.hashCode());
     int slot = hash & (slots.length - 1);
     while (slots[slot] != FREE) {
@@ -68,7 +81,7 @@ final class VisitedStates<W> {
       sampleCount++;
     }
     hashes[index] = hash;
-    parents[index] = parent;
+    parents[index] = parentIndex;
     slots[slot] = index;
     // Linear probing stays fast while at most half of the slots are used.
     if (2 * states.size() > slots.length) {
@@ -94,8 +107,8 @@ final class VisitedStates<W> {
    * bits.
    */
   private static int spread(int hash) {
-    int h = (hash ^ (hash >>> 16)) * 0x85ebca6b;
-    h = (h ^ (h >>> 13)) * 0xc2b2ae35;
-    return h ^ (h >>> 16);
+    int mixed = (hash ^ (hash >>> 16)) * 0x85ebca6b;
+    mixed = (mixed ^ (mixed >>> 13)) * 0xc2b2ae35;
+    return mixed ^ (mixed >>> 16);
   }
 }

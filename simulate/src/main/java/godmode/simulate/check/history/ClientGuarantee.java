@@ -33,8 +33,8 @@ public enum ClientGuarantee {
     return switch (this) {
       case LINEARIZABLE -> isLinearizable(history);
       case CAUSAL -> isCausal(history);
-      case READ_YOUR_WRITES -> readsNoOlderValue(history, true);
-      case MONOTONIC_READS -> readsNoOlderValue(history, false);
+      case READ_YOUR_WRITES -> readsNoOlderValue(history, /* afterWrites= */ true);
+      case MONOTONIC_READS -> readsNoOlderValue(history, /* afterWrites= */ false);
     };
   }
 
@@ -52,6 +52,7 @@ public enum ClientGuarantee {
                 && earlier.writes() == afterWrites
                 && earlier.precedes(read)
                 && read.value() < earlier.value();
+        // Only a completed read has returned a value; an open operation still awaits its response.
         if (!read.writes() && !read.isOpen() && readsOlderValue) {
           return false;
         }
@@ -76,22 +77,24 @@ public enum ClientGuarantee {
                 throw new IllegalStateException(
                     itemOperations.size() + " operations are too many to order");
               }
-              return canLinearize(itemOperations, 0, 0, new HashSet<>());
+              return canLinearize(itemOperations, /* placed= */ 0, /* value= */ 0, new HashSet<>());
             });
   }
 
   /**
    * Whether the remaining operations can be linearized.
    *
-   * @param placed the operations already placed, as bits
-   * @param value of the item after them
-   * @param deadEnds the known dead ends
+   * @param placed the operations already placed in the order, as bits
+   * @param value the value of the item after them
+   * @param deadEnds the pairs of {@code placed} and {@code value} that were tried before, each
+   *     packed into a long
    */
   private static boolean canLinearize(
       List<ClientOperation> operations, int placed, int value, Set<Long> deadEnds) {
     if (!deadEnds.add((long) placed << Integer.SIZE | value)) {
       return false;
     }
+    // OPEN, the end of an operation without a response, is later than every event.
     int earliestEnd = ClientOperation.OPEN;
     boolean isComplete = true;
     for (int i = 0; i < operations.size(); i++) {
@@ -108,6 +111,7 @@ public enum ClientGuarantee {
       ClientOperation next = operations.get(i);
       // An operation can come next only if no unplaced one ended before it began.
       boolean canBeNext = (placed & 1 << i) == 0 && next.begin() < earliestEnd;
+      // A read fits here only if it returned the item's current value.
       if (canBeNext && (next.writes() || next.value() == value)) {
         if (canLinearize(
             operations, placed | 1 << i, next.writes() ? next.value() : value, deadEnds)) {
@@ -120,14 +124,15 @@ public enum ClientGuarantee {
 
   private static boolean isCausal(History history) {
     List<ClientOperation> operations = new ArrayList<>(history.operations());
+    // A pending read has returned nothing, so it constrains nothing.
     operations.removeIf(op -> !op.writes() && op.isOpen());
     boolean[][] happensBefore = causalOrder(operations);
-    for (int read = 0; read < operations.size(); read++) {
+    for (int index = 0; index < operations.size(); index++) {
       // An operation that precedes itself lies on a cycle.
-      if (happensBefore[read][read]) {
+      if (happensBefore[index][index]) {
         return false;
       }
-      if (!operations.get(read).writes() && isOverwritten(operations, happensBefore, read)) {
+      if (!operations.get(index).writes() && isOverwritten(operations, happensBefore, index)) {
         return false;
       }
     }
@@ -136,10 +141,10 @@ public enum ClientGuarantee {
 
   /** The causal order: program order and reads-from, transitively closed. */
   private static boolean[][] causalOrder(List<ClientOperation> operations) {
-    int n = operations.size();
-    boolean[][] happensBefore = new boolean[n][n];
-    for (int i = 0; i < n; i++) {
-      for (int j = 0; j < n; j++) {
+    int operationCount = operations.size();
+    boolean[][] happensBefore = new boolean[operationCount][operationCount];
+    for (int i = 0; i < operationCount; i++) {
+      for (int j = 0; j < operationCount; j++) {
         ClientOperation first = operations.get(i);
         ClientOperation second = operations.get(j);
         boolean isReadFrom = first.writes() && !second.writes() && isSame(first, second);
@@ -148,9 +153,9 @@ public enum ClientGuarantee {
       }
     }
     // Warshall's algorithm computes the transitive closure.
-    for (int k = 0; k < n; k++) {
-      for (int i = 0; i < n; i++) {
-        for (int j = 0; happensBefore[i][k] && j < n; j++) {
+    for (int k = 0; k < operationCount; k++) {
+      for (int i = 0; i < operationCount; i++) {
+        for (int j = 0; happensBefore[i][k] && j < operationCount; j++) {
           happensBefore[i][j] |= happensBefore[k][j];
         }
       }
@@ -158,31 +163,36 @@ public enum ClientGuarantee {
     return happensBefore;
   }
 
+  /** Whether both concern the same value of an item. Each value is written only once. */
   private static boolean isSame(ClientOperation first, ClientOperation second) {
     return first.item() == second.item() && first.value() == second.value();
   }
 
   /** Whether a read returns an unwritten value, or one overwritten by a write that it must see. */
   private static boolean isOverwritten(
-      List<ClientOperation> operations, boolean[][] happensBefore, int read) {
-    ClientOperation readOperation = operations.get(read);
-    int sourceWrite = -1;
+      List<ClientOperation> operations, boolean[][] happensBefore, int readIndex) {
+    ClientOperation readOperation = operations.get(readIndex);
+    int sourceWriteIndex = -1;
     for (int i = 0; i < operations.size(); i++) {
-      sourceWrite =
-          operations.get(i).writes() && isSame(operations.get(i), readOperation) ? i : sourceWrite;
+      sourceWriteIndex =
+          operations.get(i).writes() && isSame(operations.get(i), readOperation)
+              ? i
+              : sourceWriteIndex;
     }
     // The initial value 0 needs no write.
-    if (sourceWrite < 0 && readOperation.value() != 0) {
+    if (sourceWriteIndex < 0 && readOperation.value() != 0) {
       return true;
     }
     for (int i = 0; i < operations.size(); i++) {
       boolean isOtherWrite =
           operations.get(i).writes()
               && operations.get(i).item() == readOperation.item()
-              && i != sourceWrite;
+              && i != sourceWriteIndex;
+      // Another write lies causally between the source of the value and the read. Every write comes
+      // after the initial value.
       if (isOtherWrite
-          && happensBefore[i][read]
-          && (sourceWrite < 0 || happensBefore[sourceWrite][i])) {
+          && happensBefore[i][readIndex]
+          && (sourceWriteIndex < 0 || happensBefore[sourceWriteIndex][i])) {
         return true;
       }
     }

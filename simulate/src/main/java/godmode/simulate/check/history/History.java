@@ -28,6 +28,7 @@ public record History(List<HistoryEvent> events) {
     List<ClientOperation> operations = new ArrayList<>();
     for (int eventIndex = 0; eventIndex < events.size(); eventIndex++) {
       HistoryEvent event = events.get(eventIndex);
+      // An invocation adds an operation whose end stays OPEN until its response arrives.
       if (event.begins()) {
         operations.add(
             new ClientOperation(

@@ -10,6 +10,9 @@ import java.util.function.UnaryOperator;
  * Extends a model's states with the client history, so that states with different histories are
  * distinct.
  *
+ * @param <W> a state of the wrapped model
+ * @param <A> an action, which labels a transition
+ * @param model the wrapped model
  * @param listener maps a transition to its history events
  * @param folding picks a canonical state among those that differ only by a permutation of equal
  *     nodes; it must not permute clients
@@ -25,7 +28,12 @@ public record RecordingModel<W extends Record, A>(
     List<HistoryEvent> events(W before, A action, W after);
   }
 
-  /** A state of the mechanism with its history. */
+  /**
+   * A state of the mechanism with its history.
+   *
+   * @param now the state of the wrapped model
+   * @param history the invocations and responses of clients so far
+   */
   public record State<W extends Record>(W now, History history) {}
 
   /** Every history is consistent with a guarantee. */
@@ -39,18 +47,18 @@ public record RecordingModel<W extends Record, A>(
   }
 
   @Override
-  public void moves(State<W> state, Successors<State<W>, A> out) {
+  public void moves(State<W> state, Successors<State<W>, A> successors) {
     model.moves(
         state.now,
         new Successors<>() {
           @Override
           public void step(A action, W next) {
-            out.step(action, after(state, action, next));
+            successors.step(action, after(state, action, next));
           }
 
           @Override
           public void fault(A action, W next) {
-            out.fault(action, after(state, action, next));
+            successors.fault(action, after(state, action, next));
           }
         });
   }

@@ -30,19 +30,27 @@ public record ConflictingWrites(Resolution resolution, int sides)
     PARTITION,
     WRITE,
     HEAL,
+
+    /** The replicas keep their different values. */
     KEEP_BOTH_APART,
+
+    /** Both replicas take the value of the action's side. */
     TAKE,
     MERGE
   }
 
-  /** An action on a side: 0 or 1. */
+  /** An action on a side: 0 or 1. Actions that concern both sides use 0. */
   public record Action(ActionKind act, int side) {}
 
   /** The state of the network. */
   public enum Network {
     WHOLE,
     PARTITIONED,
+
+    /** The sides are connected again, and have not reconciled yet. */
     HEALED,
+
+    /** The reconciliation is over. */
     SETTLED
   }
 
@@ -86,54 +94,59 @@ public record ConflictingWrites(Resolution resolution, int sides)
   }
 
   @Override
-  public void moves(State state, Successors<State, Action> out) {
+  public void moves(State state, Successors<State, Action> successors) {
     switch (state.network) {
       case WHOLE ->
-          out.fault(new Action(ActionKind.PARTITION, 0), new State(Network.PARTITIONED, 0, 0, 0));
+          successors.fault(
+              new Action(ActionKind.PARTITION, 0), new State(Network.PARTITIONED, 0, 0, 0));
       case PARTITIONED -> {
+        // Each side writes at most once: its bit among the acknowledged changes must be unset.
         if ((state.said & 1) == 0) {
-          out.step(
+          successors.step(
               new Action(ActionKind.WRITE, 0),
               new State(state.network, 1, state.second, state.said | 1));
         }
         if (sides == 2 && (state.said & 2) == 0) {
-          out.step(
+          successors.step(
               new Action(ActionKind.WRITE, 1),
               new State(state.network, state.first, 2, state.said | 2));
         }
-        out.step(
+        successors.step(
             new Action(ActionKind.HEAL, 0),
             new State(Network.HEALED, state.first, state.second, state.said));
       }
-      case HEALED -> settle(state, out);
+      case HEALED -> settle(state, successors);
       case SETTLED -> {}
     }
   }
 
-  private void settle(State state, Successors<State, Action> out) {
+  private void settle(State state, Successors<State, Action> successors) {
     int mergedChanges = state.first | state.second;
     // If at most one side has changed, there is no conflict, and the other side takes its value.
     if (state.first == 0 || state.second == 0) {
       int sourceSide = state.first == 0 ? 1 : 0;
-      out.step(
+      successors.step(
           new Action(ActionKind.TAKE, sourceSide),
           new State(Network.SETTLED, mergedChanges, mergedChanges, state.said));
       return;
     }
     switch (resolution) {
       case MERGE ->
-          out.step(
+          successors.step(
               new Action(ActionKind.MERGE, 0),
               new State(Network.SETTLED, mergedChanges, mergedChanges, state.said));
       case UNSAID, LATER_WINS -> {
+        // Without a specified resolution, the replicas may also stay different.
         if (resolution == Resolution.UNSAID) {
-          out.step(
+          successors.step(
               new Action(ActionKind.KEEP_BOTH_APART, 0),
               new State(Network.SETTLED, state.first, state.second, state.said));
         }
         // The model has no clocks, so either side may be the later one.
-        out.step(new Action(ActionKind.TAKE, 0), new State(Network.SETTLED, 1, 1, state.said));
-        out.step(new Action(ActionKind.TAKE, 1), new State(Network.SETTLED, 2, 2, state.said));
+        successors.step(
+            new Action(ActionKind.TAKE, 0), new State(Network.SETTLED, 1, 1, state.said));
+        successors.step(
+            new Action(ActionKind.TAKE, 1), new State(Network.SETTLED, 2, 2, state.said));
       }
     }
   }

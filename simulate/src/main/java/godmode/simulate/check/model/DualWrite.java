@@ -26,10 +26,18 @@ public record DualWrite(Strategy way) implements Model<DualWrite.State, DualWrit
 
   /** The kinds of action. */
   public enum ActionKind {
+
+    /** The client's request arrives. */
     ASK,
+
+    /** The service commits the change to its database. */
     CHANGE,
+
+    /** The service commits the change together with a message in the outbox. */
     CHANGE_AND_NOTE,
     PUBLISH,
+
+    /** The relay publishes the message from the outbox. */
     RELAY,
     MARK_SENT,
     CRASH,
@@ -49,9 +57,13 @@ public record DualWrite(Strategy way) implements Model<DualWrite.State, DualWrit
   public record State(
       boolean asked, boolean changed, boolean noted, int published, boolean down, int crashes) {}
 
-  /** The system never comes to rest with only one of the two done. */
+  /**
+   * The system never comes to rest with only one of the two done: no state is unsafe by itself, but
+   * such a state must have a next step.
+   */
   public static final Invariant<State> BOTH_OR_NEITHER =
-      new Invariant<>(state -> true, state -> state.changed != (state.published > 0));
+      new Invariant<>(
+          /* holds= */ state -> true, /* waits= */ state -> state.changed != (state.published > 0));
 
   /** Both happen, also after a crash. */
   public static final List<ReachabilityGoal<State>> GOALS =
@@ -61,65 +73,76 @@ public record DualWrite(Strategy way) implements Model<DualWrite.State, DualWrit
 
   @Override
   public State start() {
-    return new State(false, false, false, 0, false, 0);
+    return new State(
+        /* asked= */ false,
+        /* changed= */ false,
+        /* noted= */ false,
+        /* published= */ 0,
+        /* down= */ false,
+        /* crashes= */ 0);
   }
 
   @Override
-  public void moves(State state, Successors<State, ActionKind> out) {
+  public void moves(State state, Successors<State, ActionKind> successors) {
     if (state.down) {
-      out.step(
+      successors.step(
           ActionKind.RESTART,
           new State(false, state.changed, state.noted, state.published, false, state.crashes));
       return;
     }
     // There is one request, and the client does not repeat it after a crash.
     if (!state.asked && !state.changed && state.published == 0 && state.crashes == 0) {
-      out.step(ActionKind.ASK, new State(true, false, false, 0, false, 0));
+      successors.step(ActionKind.ASK, new State(true, false, false, 0, false, 0));
     }
     if (state.asked) {
-      serve(state, out);
+      serve(state, successors);
     }
     if (state.noted) {
       // The relay may publish again until it marks the message; one duplicate is enough to show
       // that.
       if (state.published < 2) {
-        out.step(
+        successors.step(
+            // The outbox entry stays until it is marked as sent.
             ActionKind.RELAY,
             new State(state.asked, state.changed, true, state.published + 1, false, state.crashes));
       }
       if (state.published > 0) {
-        out.step(
+        successors.step(
             ActionKind.MARK_SENT,
             new State(state.asked, state.changed, false, state.published, false, state.crashes));
       }
     }
+    // One crash is enough to show the problem. It erases the request from memory.
     if (state.crashes == 0) {
-      out.fault(
+      successors.fault(
           ActionKind.CRASH, new State(false, state.changed, state.noted, state.published, true, 1));
     }
   }
 
-  private void serve(State state, Successors<State, ActionKind> out) {
+  /** Offers the next step of the request that the strategy has not yet completed. */
+  private void serve(State state, Successors<State, ActionKind> successors) {
     switch (way) {
       case OUTBOX -> {
         if (!state.changed) {
-          out.step(
+          successors.step(
               ActionKind.CHANGE_AND_NOTE,
               new State(true, true, true, state.published, false, state.crashes));
         }
       }
       case DATABASE_THEN_BROKER -> {
         if (!state.changed) {
-          out.step(ActionKind.CHANGE, new State(true, true, false, 0, false, state.crashes));
+          successors.step(ActionKind.CHANGE, new State(true, true, false, 0, false, state.crashes));
         } else if (state.published == 0) {
-          out.step(ActionKind.PUBLISH, new State(true, true, false, 1, false, state.crashes));
+          successors.step(
+              ActionKind.PUBLISH, new State(true, true, false, 1, false, state.crashes));
         }
       }
       case BROKER_THEN_DATABASE -> {
         if (state.published == 0) {
-          out.step(ActionKind.PUBLISH, new State(true, false, false, 1, false, state.crashes));
+          successors.step(
+              ActionKind.PUBLISH, new State(true, false, false, 1, false, state.crashes));
         } else if (!state.changed) {
-          out.step(ActionKind.CHANGE, new State(true, true, false, 1, false, state.crashes));
+          successors.step(ActionKind.CHANGE, new State(true, true, false, 1, false, state.crashes));
         }
       }
     }

@@ -44,7 +44,11 @@ public record KafkaPartition(
     APPEND,
     FETCH,
     TRUNCATE,
+
+    /** A follower leaves the in-sync replica set. */
     SHRINK,
+
+    /** A follower joins the in-sync replica set. */
     EXPAND,
     ACKNOWLEDGE,
     ELECT,
@@ -60,6 +64,8 @@ public record KafkaPartition(
   /**
    * The partition; sets of brokers are bit masks.
    *
+   * @param leader the number of the leading broker, or {@link #NOBODY}
+   * @param isr the in-sync replicas
    * @param alive brokers that run
    * @param logs four bits for each broker: up to two records, the older one in the low bits
    * @param sent records sent so far
@@ -130,7 +136,7 @@ public record KafkaPartition(
   /** The producer does not block indefinitely. */
   public static final Invariant<State> ANSWERED = Invariant.neverStuck(state -> state.pending != 0);
 
-  /** Records are acknowledged, also after something failed. */
+  /** A record is acknowledged in some execution. */
   public static final List<ReachabilityGoal<State>> GOALS =
       List.of(
           new ReachabilityGoal<>("a record was acknowledged", state -> state.acknowledged != 0));
@@ -143,14 +149,16 @@ public record KafkaPartition(
   }
 
   /** The records of a log, as bits. */
-  private static int recordBits(int code) {
-    return (code == 0 ? 0 : 1 << (code & 3)) | (code < 4 ? 0 : 1 << (code >> 2));
+  private static int recordBits(int logCode) {
+    return (logCode == 0 ? 0 : 1 << (logCode & 3)) | (logCode < 4 ? 0 : 1 << (logCode >> 2));
   }
 
-  private static int length(int code) {
-    return code == 0 ? 0 : code < 4 ? 1 : 2;
+  /** The number of records in an encoded log. */
+  private static int length(int logCode) {
+    return logCode == 0 ? 0 : logCode < 4 ? 1 : 2;
   }
 
+  /** Whether one encoded log is equal to another, is empty, or holds just its older record. */
   private static boolean isPrefix(int shorter, int longer) {
     return shorter == longer || shorter == 0 || (shorter < 4 && shorter == (longer & 3));
   }
@@ -158,23 +166,32 @@ public record KafkaPartition(
   @Override
   public State start() {
     int allBrokers = (1 << copies) - 1;
-    return new State(0, allBrokers, allBrokers, 0, 0, 0, 0, 0, 0);
+    return new State(
+        /* leader= */ 0,
+        allBrokers,
+        allBrokers,
+        /* logs= */ 0,
+        /* sent= */ 0,
+        /* pending= */ 0,
+        /* acknowledged= */ 0,
+        /* stopped= */ 0,
+        /* lost= */ 0);
   }
 
   @Override
-  public void moves(State state, Successors<State, Action> out) {
+  public void moves(State state, Successors<State, Action> successors) {
     if (state.leader != NOBODY) {
-      produce(state, out);
+      produce(state, successors);
     }
     for (int broker = 0; broker < copies; broker++) {
       if (state.leader == NOBODY) {
-        elect(state, broker, out);
+        elect(state, broker, successors);
       } else if (broker != state.leader) {
-        follow(state, broker, out);
+        follow(state, broker, successors);
       }
     }
     for (int broker = 0; broker < copies; broker++) {
-      fail(state, broker, out);
+      fail(state, broker, successors);
     }
   }
 
@@ -219,11 +236,11 @@ public record KafkaPartition(
     return key << LOG_BITS | state.code(broker);
   }
 
-  private void produce(State state, Successors<State, Action> out) {
-    int log = state.code(state.leader);
+  private void produce(State state, Successors<State, Action> successors) {
+    int leaderLog = state.code(state.leader);
     if (state.pending == 0) {
       if (state.sent < records) {
-        out.step(
+        successors.step(
             new Action(ActionKind.SEND, state.leader),
             state.with(
                 state.sent + 1, state.sent + 1, state.acknowledged, state.stopped, state.lost));
@@ -231,15 +248,18 @@ public record KafkaPartition(
       return;
     }
     boolean hasEnoughInSync = !acksAll || Integer.bitCount(state.isr) >= min;
-    boolean leaderHasRecord = (recordBits(log) & 1 << state.pending) != 0;
-    if (!leaderHasRecord && hasEnoughInSync && length(log) < 2) {
-      int appended = log == 0 ? state.pending : log | state.pending << 2;
-      out.step(new Action(ActionKind.APPEND, state.leader), state.withLog(state.leader, appended));
+    boolean leaderHasRecord = (recordBits(leaderLog) & 1 << state.pending) != 0;
+    // The encoding of a log has room for two records.
+    if (!leaderHasRecord && hasEnoughInSync && length(leaderLog) < 2) {
+      int appended = leaderLog == 0 ? state.pending : leaderLog | state.pending << 2;
+      successors.step(
+          new Action(ActionKind.APPEND, state.leader), state.withLog(state.leader, appended));
     }
+    // With acks=all, the leader acknowledges only when every in-sync replica has the record.
     if (leaderHasRecord
         && hasEnoughInSync
         && (!acksAll || isOnAll(state, state.isr, state.pending))) {
-      out.step(
+      successors.step(
           new Action(ActionKind.ACKNOWLEDGE, state.leader),
           state.with(
               state.sent, 0, state.acknowledged | 1 << state.pending, state.stopped, state.lost));
@@ -255,75 +275,83 @@ public record KafkaPartition(
     return true;
   }
 
-  private void follow(State state, int broker, Successors<State, Action> out) {
-    int bit = 1 << broker;
+  private void follow(State state, int broker, Successors<State, Action> successors) {
+    int brokerBit = 1 << broker;
     int followerLog = state.code(broker);
     int leaderLog = state.code(state.leader);
-    boolean isAlive = (state.alive & bit) != 0;
+    boolean isAlive = (state.alive & brokerBit) != 0;
     if (isAlive && followerLog != leaderLog) {
       if (isPrefix(followerLog, leaderLog)) {
         // A fetch copies one record at a time.
         int logAfterFetch =
             length(followerLog) + 1 == length(leaderLog) ? leaderLog : leaderLog & 3;
-        out.step(new Action(ActionKind.FETCH, broker), state.withLog(broker, logAfterFetch));
+        successors.step(new Action(ActionKind.FETCH, broker), state.withLog(broker, logAfterFetch));
       } else {
         // A follower whose log diverged drops everything after the common prefix.
         int commonPrefix =
             length(followerLog) == 2 && (followerLog & 3) == (leaderLog & 3) ? followerLog & 3 : 0;
-        out.step(new Action(ActionKind.TRUNCATE, broker), state.withLog(broker, commonPrefix));
+        successors.step(
+            new Action(ActionKind.TRUNCATE, broker), state.withLog(broker, commonPrefix));
       }
     }
-    if ((state.isr & bit) != 0 && (!isAlive || (lags && followerLog != leaderLog))) {
-      out.step(
+    // A follower leaves the in-sync set if it is down, or if it is behind and lag is modeled.
+    if ((state.isr & brokerBit) != 0 && (!isAlive || (lags && followerLog != leaderLog))) {
+      successors.step(
           new Action(ActionKind.SHRINK, broker),
-          state.with(state.leader, state.isr & ~bit, state.alive));
+          state.with(state.leader, state.isr & ~brokerBit, state.alive));
     }
-    if ((state.isr & bit) == 0 && isAlive && followerLog == leaderLog) {
-      out.step(
+    // It rejoins once it runs and has caught up.
+    if ((state.isr & brokerBit) == 0 && isAlive && followerLog == leaderLog) {
+      successors.step(
           new Action(ActionKind.EXPAND, broker),
-          state.with(state.leader, state.isr | bit, state.alive));
+          state.with(state.leader, state.isr | brokerBit, state.alive));
     }
   }
 
-  private void elect(State state, int broker, Successors<State, Action> out) {
-    int bit = 1 << broker;
-    if ((state.alive & bit) == 0) {
+  private void elect(State state, int broker, Successors<State, Action> successors) {
+    int brokerBit = 1 << broker;
+    if ((state.alive & brokerBit) == 0) {
       return;
     }
-    if ((state.isr & bit) != 0) {
-      out.step(
+    if ((state.isr & brokerBit) != 0) {
+      successors.step(
           new Action(ActionKind.ELECT, broker),
           state.with(broker, state.isr & state.alive, state.alive));
       // An unclean election takes place only if no in-sync replica is alive.
     } else if (unclean && (state.isr & state.alive) == 0) {
-      out.step(new Action(ActionKind.ELECT_UNCLEAN, broker), state.with(broker, bit, state.alive));
+      successors.step(
+          new Action(ActionKind.ELECT_UNCLEAN, broker), state.with(broker, brokerBit, state.alive));
     }
   }
 
-  private void fail(State state, int broker, Successors<State, Action> out) {
-    int bit = 1 << broker;
-    int leader = broker == state.leader ? NOBODY : state.leader;
-    if ((state.alive & bit) != 0 && state.stopped < stops) {
-      out.fault(
+  private void fail(State state, int broker, Successors<State, Action> successors) {
+    int brokerBit = 1 << broker;
+    int leaderAfterFailure = broker == state.leader ? NOBODY : state.leader;
+    if ((state.alive & brokerBit) != 0 && state.stopped < stops) {
+      successors.fault(
           new Action(ActionKind.STOP, broker),
           state
-              .with(leader, state.isr, state.alive & ~bit)
+              .with(leaderAfterFailure, state.isr, state.alive & ~brokerBit)
               .with(state.sent, state.pending, state.acknowledged, state.stopped + 1, state.lost));
     }
-    if ((state.alive & bit) != 0 && Integer.bitCount(state.lost) < disks) {
-      out.fault(
+    if ((state.alive & brokerBit) != 0 && Integer.bitCount(state.lost) < disks) {
+      successors.fault(
           new Action(ActionKind.LOSE_DISK, broker),
           state
-              .with(leader, state.isr, state.alive & ~bit)
+              .with(leaderAfterFailure, state.isr, state.alive & ~brokerBit)
               .withLog(broker, 0)
               .with(
-                  state.sent, state.pending, state.acknowledged, state.stopped, state.lost | bit));
+                  state.sent,
+                  state.pending,
+                  state.acknowledged,
+                  state.stopped,
+                  state.lost | brokerBit));
     }
     // Only a stopped broker that still has its disk can return.
-    if (((state.alive | state.lost) & bit) == 0) {
-      out.fault(
+    if (((state.alive | state.lost) & brokerBit) == 0) {
+      successors.fault(
           new Action(ActionKind.RETURN, broker),
-          state.with(state.leader, state.isr, state.alive | bit));
+          state.with(state.leader, state.isr, state.alive | brokerBit));
     }
   }
 }

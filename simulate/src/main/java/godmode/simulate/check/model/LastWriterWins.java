@@ -17,14 +17,21 @@ import java.util.List;
  */
 public record LastWriterWins(int skew, int apart, boolean logical)
     implements Model<LastWriterWins.State, LastWriterWins.ActionKind> {
+
+  /** The timestamp of a replica that has no write. */
   private static final int NOTHING = -1;
+
   private static final int TICKS_MAX = 1_000;
 
   /** The kinds of action. */
   public enum ActionKind {
     WRITE_FIRST,
+
+    /** The first replica's value is replicated to the second. */
     CARRY_OVER,
     READ_AND_WRITE_SECOND,
+
+    /** The second replica's value is replicated to the first. */
     CARRY_BACK
   }
 
@@ -59,24 +66,29 @@ public record LastWriterWins(int skew, int apart, boolean logical)
 
   @Override
   public State start() {
-    return new State(NOTHING, 0, NOTHING, 0, false);
+    return new State(NOTHING, /* firstIs= */ 0, NOTHING, /* secondIs= */ 0, /* written= */ false);
   }
 
   @Override
-  public void moves(State state, Successors<State, ActionKind> out) {
+  public void moves(State state, Successors<State, ActionKind> successors) {
     if (state.firstIs == 0) {
       // The first write happens at time 0, which the fast clock stamps as "skew".
-      out.step(ActionKind.WRITE_FIRST, new State(skew, 1, state.second, state.secondIs, false));
+      successors.step(
+          ActionKind.WRITE_FIRST, new State(skew, 1, state.second, state.secondIs, false));
       return;
     }
+    // The second user must see the first write before overwriting it.
     if (state.secondIs == 0) {
-      out.step(ActionKind.CARRY_OVER, new State(state.first, state.firstIs, state.first, 1, false));
+      successors.step(
+          ActionKind.CARRY_OVER, new State(state.first, state.firstIs, state.first, 1, false));
       return;
     }
     if (!state.written) {
+      // The second clock is accurate and shows "apart"; a logical clock also exceeds what it has
+      // seen.
       int timestamp = logical ? Math.max(apart, state.second + 1) : apart;
       boolean isKept = timestamp > state.second;
-      out.step(
+      successors.step(
           ActionKind.READ_AND_WRITE_SECOND,
           new State(
               state.first,
@@ -85,7 +97,8 @@ public record LastWriterWins(int skew, int apart, boolean logical)
               isKept ? 2 : state.secondIs,
               true));
     } else if (state.firstIs != state.secondIs) {
-      out.step(
+      // After both writes, replication makes the replicas equal.
+      successors.step(
           ActionKind.CARRY_BACK,
           new State(state.second, state.secondIs, state.second, state.secondIs, true));
     }

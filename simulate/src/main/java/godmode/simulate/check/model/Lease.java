@@ -27,6 +27,8 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
   public enum Phase {
     WANTS,
     HOLDS,
+
+    /** The holder has found its lease valid, and has not written yet. */
     CHECKED,
     PAUSED,
     DONE
@@ -37,6 +39,8 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     GRANT,
     CHECK,
     WRITE,
+
+    /** The store rejects a write with an outdated fencing token. */
     REFUSE,
     RELEASE,
     EXPIRE,
@@ -44,7 +48,11 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     SLOW_CLOCK
   }
 
-  /** An action of one contender, counted from 0. */
+  /**
+   * An action of one contender.
+   *
+   * @param who the number of the contender, from 0
+   */
   public record Action(ActionKind act, int who) {}
 
   /**
@@ -95,24 +103,32 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
   public State start() {
     List<Holder> contenders = new ArrayList<>();
     for (int i = 0; i < holders; i++) {
-      contenders.add(new Holder(Phase.WANTS, 0, false));
+      contenders.add(new Holder(Phase.WANTS, /* grant= */ 0, /* slow= */ false));
     }
-    return new State(NOBODY, 0, List.copyOf(contenders), 0, false, 0, 0);
+    return new State(
+        NOBODY,
+        /* grants= */ 0,
+        List.copyOf(contenders),
+        /* newest= */ 0,
+        /* overwritten= */ false,
+        /* pauses= */ 0,
+        /* slowClocks= */ 0);
   }
 
   @Override
-  public void moves(State state, Successors<State, Action> out) {
+  public void moves(State state, Successors<State, Action> successors) {
     for (int contender = 0; contender < holders; contender++) {
       Holder holder = state.all.get(contender);
       switch (holder.phase) {
-        case WANTS -> grant(state, contender, holder, out);
-        case HOLDS -> hold(state, contender, holder, out);
-        case CHECKED, PAUSED -> write(state, contender, holder, out);
-        case DONE -> release(state, contender, holder, out);
+        case WANTS -> grant(state, contender, holder, successors);
+        case HOLDS -> hold(state, contender, holder, successors);
+        case CHECKED, PAUSED -> write(state, contender, holder, successors);
+        case DONE -> release(state, contender, holder, successors);
       }
+      // A paused holder cannot renew its lease, and one with a slow clock renews it too late.
       boolean cannotRenew = holder.phase == Phase.PAUSED || holder.slow;
       if (state.holder == contender && cannotRenew) {
-        out.step(
+        successors.step(
             new Action(ActionKind.EXPIRE, contender),
             state.with(NOBODY, state.grants, contender, holder));
       }
@@ -120,9 +136,9 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
   }
 
   private static void grant(
-      State state, int contender, Holder holder, Successors<State, Action> out) {
+      State state, int contender, Holder holder, Successors<State, Action> successors) {
     if (state.holder == NOBODY) {
-      out.step(
+      successors.step(
           new Action(ActionKind.GRANT, contender),
           state.with(
               contender,
@@ -132,10 +148,11 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     }
   }
 
-  private void hold(State state, int contender, Holder holder, Successors<State, Action> out) {
+  private void hold(
+      State state, int contender, Holder holder, Successors<State, Action> successors) {
     // A holder with a slow clock still passes its own check after the lease has expired.
     if (state.holder == contender || holder.slow) {
-      out.step(
+      successors.step(
           new Action(ActionKind.CHECK, contender),
           state.with(
               state.holder,
@@ -146,8 +163,11 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     if (!holder.slow && state.slowClocks < slowClocks) {
       State next =
           state.with(
-              state.holder, state.grants, contender, new Holder(holder.phase, holder.grant, true));
-      out.fault(
+              state.holder,
+              state.grants,
+              contender,
+              new Holder(holder.phase, holder.grant, /* slow= */ true));
+      successors.fault(
           new Action(ActionKind.SLOW_CLOCK, contender),
           new State(
               next.holder,
@@ -160,22 +180,25 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
     }
   }
 
-  private void write(State state, int contender, Holder holder, Successors<State, Action> out) {
-    State after =
+  private void write(
+      State state, int contender, Holder holder, Successors<State, Action> successors) {
+    State afterAttempt =
         state.with(
             state.holder,
             state.grants,
             contender,
             new Holder(Phase.DONE, holder.grant, holder.slow));
+    // The grant's number is the fencing token. Fencing needs writes to carry it and the store to
+    // check it.
     if (tokens && checked && holder.grant < state.newest) {
-      out.step(new Action(ActionKind.REFUSE, contender), after);
+      successors.step(new Action(ActionKind.REFUSE, contender), afterAttempt);
     } else {
-      out.step(
+      successors.step(
           new Action(ActionKind.WRITE, contender),
           new State(
-              after.holder,
-              after.grants,
-              after.all,
+              afterAttempt.holder,
+              afterAttempt.grants,
+              afterAttempt.all,
               holder.grant,
               state.overwritten || holder.grant < state.newest,
               state.pauses,
@@ -188,7 +211,7 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
               state.grants,
               contender,
               new Holder(Phase.PAUSED, holder.grant, holder.slow));
-      out.fault(
+      successors.fault(
           new Action(ActionKind.PAUSE, contender),
           new State(
               paused.holder,
@@ -202,9 +225,10 @@ public record Lease(int holders, boolean tokens, boolean checked, int pauses, in
   }
 
   private static void release(
-      State state, int contender, Holder holder, Successors<State, Action> out) {
+      State state, int contender, Holder holder, Successors<State, Action> successors) {
+    // A holder whose lease has expired has nothing to release.
     if (state.holder == contender) {
-      out.step(
+      successors.step(
           new Action(ActionKind.RELEASE, contender),
           state.with(NOBODY, state.grants, contender, holder));
     }

@@ -23,6 +23,8 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
   public enum ActionKind {
     SPLIT,
     FAIL,
+
+    /** A voter becomes a candidate, and votes for itself. */
     STAND,
     VOTE,
     LEAD
@@ -70,31 +72,33 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
 
   @Override
   public State start() {
-    return new State(0, 0, 0, 0, 0);
+    return new State(
+        /* other= */ 0, /* down= */ 0, /* stands= */ 0, /* voted= */ 0, /* leads= */ 0);
   }
 
   @Override
-  public void moves(State state, Successors<State, Action> out) {
+  public void moves(State state, Successors<State, Action> successors) {
     // Faults happen only before the election begins.
     if (state.stands == 0) {
-      faults(state, out);
+      faults(state, successors);
     }
     int allVoters = (1 << voters) - 1;
-    electOnSide(state, allVoters & ~state.other & ~state.down, out);
-    electOnSide(state, state.other & ~state.down, out);
+    electOnSide(state, allVoters & ~state.other & ~state.down, successors);
+    electOnSide(state, state.other & ~state.down, successors);
   }
 
-  private void faults(State state, Successors<State, Action> out) {
+  private void faults(State state, Successors<State, Action> successors) {
+    // The network splits at most once.
     if (state.other == 0 && splits > 0) {
       // Even masks leave out voter 0, so each split is listed once.
       for (int cutOffSide = (1 << voters) - 2; cutOffSide > 0; cutOffSide -= 2) {
-        out.fault(
+        successors.fault(
             new Action(ActionKind.SPLIT, cutOffSide), new State(cutOffSide, state.down, 0, 0, 0));
       }
     }
     for (int voter = 0; voter < voters; voter++) {
       if ((state.down & 1 << voter) == 0 && Integer.bitCount(state.down) < failures) {
-        out.fault(
+        successors.fault(
             new Action(ActionKind.FAIL, voter),
             new State(state.other, state.down | 1 << voter, 0, 0, 0));
       }
@@ -102,34 +106,37 @@ public record MajorityVoters(int voters, int needed, int splits, int failures)
   }
 
   /** The election on one side; those who cannot be reached neither stand nor vote. */
-  private void electOnSide(State state, int reachable, Successors<State, Action> out) {
-    if (reachable == 0) {
+  private void electOnSide(
+      State state, int runningVotersOfSide, Successors<State, Action> successors) {
+    if (runningVotersOfSide == 0) {
       return;
     }
-    int candidate = Integer.lowestOneBit(reachable);
-    if ((state.stands & candidate) == 0) {
-      out.step(
-          new Action(ActionKind.STAND, Integer.numberOfTrailingZeros(candidate)),
+    int candidateBit = Integer.lowestOneBit(runningVotersOfSide);
+    if ((state.stands & candidateBit) == 0) {
+      successors.step(
+          new Action(ActionKind.STAND, Integer.numberOfTrailingZeros(candidateBit)),
           new State(
               state.other,
               state.down,
-              state.stands | candidate,
-              state.voted | candidate,
+              state.stands | candidateBit,
+              state.voted | candidateBit,
               state.leads));
       return;
     }
     for (int voter = 0; voter < voters; voter++) {
       int bit = 1 << voter;
-      if ((reachable & bit) != 0 && (state.voted & bit) == 0) {
-        out.step(
+      if ((runningVotersOfSide & bit) != 0 && (state.voted & bit) == 0) {
+        successors.step(
             new Action(ActionKind.VOTE, voter),
             new State(state.other, state.down, state.stands, state.voted | bit, state.leads));
       }
     }
-    if (Integer.bitCount(state.voted & reachable) >= needed && (state.leads & candidate) == 0) {
-      out.step(
-          new Action(ActionKind.LEAD, Integer.numberOfTrailingZeros(candidate)),
-          new State(state.other, state.down, state.stands, state.voted, state.leads | candidate));
+    if (Integer.bitCount(state.voted & runningVotersOfSide) >= needed
+        && (state.leads & candidateBit) == 0) {
+      successors.step(
+          new Action(ActionKind.LEAD, Integer.numberOfTrailingZeros(candidateBit)),
+          new State(
+              state.other, state.down, state.stands, state.voted, state.leads | candidateBit));
     }
   }
 }

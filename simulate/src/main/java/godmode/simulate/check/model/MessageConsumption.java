@@ -16,12 +16,16 @@ import java.util.List;
  */
 public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
     implements Model<MessageConsumption.State, MessageConsumption.ActionKind> {
+
+  /** Two applications show a duplicate, so counting stops there. */
   private static final int APPLIED_MAX = 2;
 
   /** The kinds of action. */
   public enum ActionKind {
     DELIVER,
     APPLY,
+
+    /** The inbox shows that the message was applied before, so the consumer ignores it. */
     SKIP,
     ACKNOWLEDGE,
     CRASH,
@@ -32,9 +36,11 @@ public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
    * The state.
    *
    * @param held whether the consumer has the message in its memory
-   * @param handled whether it has dealt with it since it was delivered
+   * @param handled whether it has applied or skipped it since it was delivered
    * @param acknowledged whether the broker has forgotten it
    * @param applied how often it took effect, up to 2
+   * @param down whether the consumer has crashed and not restarted
+   * @param crashes how often it has crashed, at most once
    */
   public record State(
       boolean held,
@@ -44,10 +50,14 @@ public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
       boolean down,
       int crashes) {}
 
-  /** The message takes effect exactly once. */
+  /**
+   * The message takes effect exactly once: never twice, and the system must not come to rest with a
+   * message that is acknowledged but not applied.
+   */
   public static final Invariant<State> ONCE =
       new Invariant<>(
-          state -> state.applied < APPLIED_MAX, state -> state.acknowledged && state.applied == 0);
+          /* holds= */ state -> state.applied < APPLIED_MAX,
+          /* waits= */ state -> state.acknowledged && state.applied == 0);
 
   /** It takes effect, also after a crash. */
   public static final List<ReachabilityGoal<State>> GOALS =
@@ -59,43 +69,51 @@ public record MessageConsumption(boolean acknowledgesFirst, boolean inbox)
 
   @Override
   public State start() {
-    return new State(false, false, false, 0, false, 0);
+    return new State(
+        /* held= */ false,
+        /* handled= */ false,
+        /* acknowledged= */ false,
+        /* applied= */ 0,
+        /* down= */ false,
+        /* crashes= */ 0);
   }
 
   @Override
-  public void moves(State state, Successors<State, ActionKind> out) {
+  public void moves(State state, Successors<State, ActionKind> successors) {
     if (state.down) {
-      out.step(
+      successors.step(
           ActionKind.RESTART,
           new State(false, false, state.acknowledged, state.applied, false, state.crashes));
       return;
     }
     if (!state.held && !state.acknowledged) {
-      out.step(
+      successors.step(
           ActionKind.DELIVER, new State(true, false, false, state.applied, false, state.crashes));
     }
     if (state.held) {
-      handle(state, out);
+      handle(state, successors);
     }
+    // One crash is enough to show a loss or a duplicate. It erases the consumer's memory.
     if (state.crashes == 0) {
-      out.fault(
+      successors.fault(
           ActionKind.CRASH, new State(false, false, state.acknowledged, state.applied, true, 1));
     }
   }
 
-  private void handle(State state, Successors<State, ActionKind> out) {
+  private void handle(State state, Successors<State, ActionKind> successors) {
+    // A consumer that acknowledges first must have done so before it applies the message.
     boolean mayApply = !state.handled && (state.acknowledged || !acknowledgesFirst);
     if (mayApply && inbox && state.applied > 0) {
-      out.step(
+      successors.step(
           ActionKind.SKIP,
           new State(true, true, state.acknowledged, state.applied, false, state.crashes));
     } else if (mayApply && state.applied < APPLIED_MAX) {
-      out.step(
+      successors.step(
           ActionKind.APPLY,
           new State(true, true, state.acknowledged, state.applied + 1, false, state.crashes));
     }
     if (!state.acknowledged && (state.handled || acknowledgesFirst)) {
-      out.step(
+      successors.step(
           ActionKind.ACKNOWLEDGE,
           new State(true, state.handled, true, state.applied, false, state.crashes));
     }
