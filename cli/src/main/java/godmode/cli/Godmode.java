@@ -55,7 +55,7 @@ public final class Godmode implements Callable<Integer> {
   public static void main(String[] args) {
     // Otherwise picocli opens every jar to look for Groovy.
     System.setProperty("picocli.disable.closures", "true");
-    // Only these commands always review a repository at once.
+    // These commands always review a repository, so the rules load while the options are parsed.
     if (args.length > 0 && List.of("distributed", "check", "failures").contains(args[0])) {
       Engine.preload();
     }
@@ -128,6 +128,7 @@ public final class Godmode implements Callable<Integer> {
         .setCaseInsensitiveEnumValuesAllowed(true);
   }
 
+  /** Runs when no command is named, which is a usage error. */
   @Override
   public Integer call() {
     spec.commandLine().getErr().print(spec.commandLine().getUsageMessage());
@@ -197,8 +198,8 @@ public final class Godmode implements Callable<Integer> {
    * @param clock for the session log
    * @param interactive whether a person can be asked: a terminal, and no {@code CI=true}
    * @param colours whether standard output is a terminal that wants color
-   * @param user who answers, for the design record
-   * @param columns how wide the terminal is
+   * @param user the login name that the design record gives as the author of answers
+   * @param columns the width of the terminal in characters
    * @param automated whether this is a CI job, which must not change files such as the baseline
    * @param terminals opens the terminal on which a person is asked
    */
@@ -234,7 +235,7 @@ public final class Godmode implements Callable<Integer> {
 
     /** On a terminal of the usual width, or on none. */
     public RunContext(Clock clock, boolean interactive, boolean colours, String user) {
-      this(clock, interactive, colours, user, ReportRequest.COLUMNS, false);
+      this(clock, interactive, colours, user, ReportRequest.COLUMNS, /* automated= */ false);
     }
 
     /** Whether a person sees standard error; the launcher tells. */

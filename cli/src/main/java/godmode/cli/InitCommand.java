@@ -95,6 +95,7 @@ final class InitCommand implements Callable<Integer> {
     Session session =
         new Session(Engine.bundled(), SessionRequest.of(path.stream().toList(), context.clock()));
     PrintWriter out = spec.commandLine().getOut();
+    // No components were detected, so a CI job would have nothing to check.
     if (session.analysis().topology().isEmpty()) {
       return StandardErrorMessages.nothingFound(session, spec.commandLine().getErr()).value();
     }
@@ -144,6 +145,7 @@ final class InitCommand implements Callable<Integer> {
     String description =
         step.status() == RepositoryInitializer.Status.KEPT ? "already exists" : step.what();
     out.print(WrappedMessage.beside(status, DESCRIPTION_COLUMN, step.path(), context.columns()));
+    // Only a manual step has lines: the text that the user must add to the file.
     String colon = step.lines().isEmpty() ? "" : ":";
     out.print(
         WrappedMessage.beside("", DESCRIPTION_COLUMN, description + colon, context.columns()));

@@ -42,16 +42,21 @@ final class InputOptions {
     return paths.stream().anyMatch(SnapshotFactory::isStandardInput);
   }
 
-  /** Whether the review sees the repository as it is, so that a finding that is absent is gone. */
+  /**
+   * Whether the review sees whole directories with their own Helm values. Only then does the
+   * absence of a known finding prove that it is fixed.
+   */
   boolean isWholeRepository() {
     return valuesFiles.isEmpty() && SnapshotFactory.isWholeDirectories(paths);
   }
 
   /**
-   * The parts to run. A design describes a whole repository, so files and piped text are validated.
+   * Returns the sections of the review to run. Design documents describe a whole repository, so
+   * single files and piped text get only the checklist ({@code --validate}) by default.
    *
-   * @param wouldWrite whether a design would be written
-   * @throws UserError if a design of such input is asked for
+   * @param requestedSections the sections whose flags were given; empty asks for the whole review
+   * @param wouldWrite whether this run may write design documents
+   * @throws UserError if design documents are requested for single files or piped text
    */
   List<ReviewSection> parts(List<ReviewSection> requestedSections, boolean wouldWrite)
       throws IOException {
@@ -59,6 +64,7 @@ final class InputOptions {
     if (SnapshotFactory.isWholeDirectories(paths)) {
       return requestedSections;
     }
+    // Sections such as --cap ask questions and write documents; the others only read.
     Optional<ReviewSection> designSection =
         requestedSections.stream().filter(ReviewSection::isDesigned).findFirst();
     if (wouldWrite && designSection.isPresent()) {

@@ -15,21 +15,28 @@ import java.util.List;
 
 /** Runs the interview at a terminal: resumes an interrupted one, and saves after each answer. */
 final class InteractiveSession {
+
+  /** The review of the repository, with the answers given so far. */
   private final Session session;
+
+  /** The sections whose flags were given, such as {@code --cap}; empty for the whole review. */
   private final List<ReviewSection> sections;
+
   private final AnswerOptions answerOptions;
   private final Godmode.RunContext context;
+
+  /** The width and style in which messages are printed. */
   private final ReportRequest request;
 
   InteractiveSession(
       Session session,
-      List<ReviewSection> parts,
-      AnswerOptions answers,
+      List<ReviewSection> sections,
+      AnswerOptions answerOptions,
       Godmode.RunContext context,
       ReportRequest request) {
     this.session = session;
-    this.sections = parts;
-    this.answerOptions = answers;
+    this.sections = sections;
+    this.answerOptions = answerOptions;
     this.context = context;
     this.request = request;
   }
@@ -41,7 +48,10 @@ final class InteractiveSession {
    */
   void hold(boolean isDryRun, PrintWriter out, PrintWriter err) throws IOException {
     if (isDryRun) {
-      ask(new Interview(session, sections, answerOptions.roundsMax()), () -> {}, true);
+      ask(
+          new Interview(session, sections, answerOptions.roundsMax()),
+          /* onAnswer= */ () -> {},
+          /* withMap= */ true);
       return;
     }
     try (SessionDraft draft =
@@ -77,7 +87,8 @@ final class InteractiveSession {
         err.print(WrappedMessage.paragraph(message, request.columns()));
         throw stopped;
       }
-      // Otherwise the answers cannot go into the design record yet, so the draft must keep them.
+      // The answers go into the design record only if the behavior in a network partition is
+      // decided and no answers contradict each other. Until then, the draft must keep them.
       if (!interview.isGateClosed() && interview.impossible().isEmpty()) {
         draft.forget();
       }
@@ -85,12 +96,17 @@ final class InteractiveSession {
   }
 
   /**
-   * @param withMap whether the map comes first; a resumed session may have been past it
+   * Asks the questions at the terminal.
+   *
+   * @param onAnswer runs after each correction of the map, to save it
+   * @param withMap whether the person first confirms the map of detected components and
+   *     connections; a resumed session may be past that step
    */
   private void ask(Interview interview, Runnable onAnswer, boolean withMap) throws IOException {
     try (TerminalAnswers terminalAnswers =
         TerminalAnswers.on(context.terminals().open(), answerOptions.isPlain(), request)) {
-      // A planned system has no detected map that could be corrected.
+      // Stores that only the design record describes belong to a planned system, which has no
+      // detected map to correct.
       if (PlannedStoreSettings.of(session.review()).isEmpty()) {
         terminalAnswers.offer(new TopologyCorrectionEditor(session, onAnswer));
       }
@@ -98,11 +114,13 @@ final class InteractiveSession {
         interview.confirmMap(terminalAnswers, answerOptions.isRestarted());
       }
       interview.run(terminalAnswers);
-      // The CAP analysis lists the fixes, and is written only once CAP is decided.
+      // The CAP page lists the fixes that the person may reject. It is written only if its section
+      // runs and the behavior in a network partition is decided.
       if ((sections.isEmpty() || sections.contains(ReviewSection.CAP))
           && !interview.isGateClosed()) {
         terminalAnswers.confirmFixes();
       }
+      // Only a whole review covers every aspect of the design, so only it ends with their status.
       if (sections.isEmpty()) {
         terminalAnswers.aspects(session.review());
       }

@@ -33,7 +33,7 @@ final class InterruptSignal implements AutoCloseable {
     }
   }
 
-  /** Whether somebody wants it to end. */
+  /** Whether the user has pressed Ctrl-C. */
   boolean isHeard() {
     return interrupted.get();
   }

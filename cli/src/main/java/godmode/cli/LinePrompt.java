@@ -19,6 +19,8 @@ import org.jline.terminal.Terminal;
 final class LinePrompt implements Prompt {
   private final Terminal terminal;
   private final LineReader reader;
+
+  /** Whether the terminal can redraw the line, so that a proposed answer can be edited in place. */
   private final boolean isEditable;
 
   /** The proposed answer that the current line was filled with; empty if there is none. */
@@ -29,7 +31,7 @@ final class LinePrompt implements Prompt {
    * another answer.
    */
   static LinePrompt plain(Terminal terminal) {
-    return new LinePrompt(terminal, false);
+    return new LinePrompt(terminal, /* isEditable= */ false);
   }
 
   /**
@@ -37,7 +39,7 @@ final class LinePrompt implements Prompt {
    * is entered.
    */
   static LinePrompt editing(Terminal terminal) {
-    return new LinePrompt(terminal, true);
+    return new LinePrompt(terminal, /* isEditable= */ true);
   }
 
   private LinePrompt(Terminal terminal, boolean isEditable) {
@@ -60,11 +62,11 @@ final class LinePrompt implements Prompt {
   }
 
   @Override
-  public Input choose(List<String> items, int first, String hint, String prompt) {
+  public Input choose(List<String> items, int proposedIndex, String hint, String prompt) {
     items.forEach(item -> terminal.writer().println(item));
     terminal.writer().print(hint);
     terminal.flush();
-    return line(prompt, "");
+    return line(prompt, /* buffer= */ "");
   }
 
   @Override
@@ -84,12 +86,14 @@ final class LinePrompt implements Prompt {
     return read(prompt, typedSoFar);
   }
 
-  private Input read(String prompt, String buffer) {
+  private Input read(String prompt, String initialText) {
     try {
+      // The null arguments ask for no right-hand prompt and no masking of the input.
       String text =
-          reader.readLine(prompt, null, (Character) null, isEditable ? buffer : null).strip();
+          reader.readLine(prompt, null, (Character) null, isEditable ? initialText : null).strip();
       return command(text).map(Input::command).orElse(Input.text(text));
     } catch (EndOfFileException end) {
+      // Ctrl-D leaves the cursor behind the prompt, unless the line is erased.
       terminal.writer().print(isEditable ? "" : System.lineSeparator());
       terminal.flush();
       return Input.command(Command.LEAVE);

@@ -21,7 +21,9 @@ public final class ManPage {
   public static Map<String, String> all() {
     Map<String, String> pages = new TreeMap<>();
     CommandLine commandLine =
-        Godmode.commandLine(new Godmode.RunContext(Clock.systemUTC(), false, false, ""));
+        Godmode.commandLine(
+            new Godmode.RunContext(
+                Clock.systemUTC(), /* interactive= */ false, /* colours= */ false, /* user= */ ""));
     pages.put("godmode.1", page(commandLine.getCommandSpec()));
     commandLine
         .getSubcommands()
@@ -42,6 +44,7 @@ public final class ManPage {
     out.append(".SH NAME\n" + escaped(name) + " \\- " + escaped(phrase(description.get(0))) + "\n");
     String synopsis = spec.commandLine().getHelp().synopsis(0).strip().replaceAll("\\s+", " ");
     out.append(".SH SYNOPSIS\n" + escaped(synopsis) + "\n");
+    // The first line is the summary, which the NAME section already shows.
     if (description.size() > 1) {
       out.append(".SH DESCRIPTION\n");
       description.subList(1, description.size()).forEach(line -> out.append(escaped(line) + "\n"));
@@ -53,10 +56,10 @@ public final class ManPage {
       out.append(".SH COMMANDS\n");
       spec.subcommands()
           .forEach(
-              (word, command) ->
+              (commandName, command) ->
                   appendItem(
                       out,
-                      word,
+                      commandName,
                       nonEmptyLines(command.getCommandSpec().usageMessage().description())));
     }
     Map<String, String> codes = spec.usageMessage().exitCodeList();

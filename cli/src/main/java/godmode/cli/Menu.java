@@ -30,7 +30,7 @@ final class Menu {
   /** The item number that the latest digits form; 0 after any other key. */
   private int typedNumber;
 
-  /** What a key does. */
+  /** The action of a key. */
   private enum Key {
     UP,
     DOWN,
@@ -39,10 +39,18 @@ final class Menu {
     ENTER,
     EXPLAIN,
     BACK,
+
+    /** Skips the question. */
     LEAVE,
+
+    /** Aborts the program. */
     STOP,
+
+    /** Ends the interview and keeps the answers. */
     ENOUGH,
     NUMBER,
+
+    /** Starts an answer that is typed instead of chosen. */
     TYPE
   }
 
@@ -75,10 +83,10 @@ final class Menu {
   /**
    * Lets the person choose.
    *
-   * @param items each one or more lines
-   * @param first which one the cursor is on, from 0
+   * @param items the texts of the items, each one or more lines
+   * @param initialIndex the index of the item on which the cursor starts
    */
-  static Choice choose(Terminal terminal, List<String> items, int first) {
+  static Choice choose(Terminal terminal, List<String> items, int initialIndex) {
     Attributes originalAttributes = terminal.enterRawMode();
     try {
       Attributes raw = new Attributes(terminal.getAttributes());
@@ -86,7 +94,7 @@ final class Menu {
       raw.setLocalFlag(Attributes.LocalFlag.ISIG, false);
       raw.setInputFlag(Attributes.InputFlag.ICRNL, false);
       terminal.setAttributes(raw);
-      return new Menu(terminal, items, first).run();
+      return new Menu(terminal, items, initialIndex).run();
     } finally {
       terminal.setAttributes(originalAttributes);
     }
@@ -140,7 +148,10 @@ final class Menu {
     }
   }
 
-  /** A line that ends with two characters, as pasted text may, is one Enter. */
+  /**
+   * Consumes the line feed of a CR LF pair, as in pasted text, so that the pair counts as one
+   * Enter.
+   */
   private void swallowLineFeed(BindingReader reader) {
     if ("\r".equals(reader.getLastBinding()) && reader.peekCharacter(1) == '\n') {
       reader.readCharacter();
@@ -182,6 +193,7 @@ final class Menu {
       keys.bind(Key.NUMBER, String.valueOf(c));
     }
     for (char c = 'a'; c <= 'z'; c++) {
+      // The letter q is bound above.
       if (c != 'q') {
         keys.bind(Key.TYPE, String.valueOf(c));
       }
@@ -241,10 +253,10 @@ final class Menu {
     return visible;
   }
 
-  private List<String> lines(int item) {
-    List<String> lines = new ArrayList<>(items.get(item).lines().toList());
+  private List<String> lines(int itemIndex) {
+    List<String> lines = new ArrayList<>(items.get(itemIndex).lines().toList());
     String firstLine = lines.get(0);
-    String mark = item == selectedIndex ? "  > " : "    ";
+    String mark = itemIndex == selectedIndex ? "  > " : "    ";
     // The mark replaces the item's indentation, if it has one.
     lines.set(
         0,

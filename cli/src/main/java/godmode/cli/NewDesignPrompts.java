@@ -44,6 +44,7 @@ final class NewDesignPrompts {
    * One question.
    *
    * @param key the path in the design record, except for the lists of names
+   * @param proposal the answer that Enter accepts; empty if there is none
    * @param parse gives the value for what was typed, or throws {@link UserError}
    */
   private record Step(String key, String question, String proposal, UnaryOperator<String> parse) {}
@@ -68,6 +69,7 @@ final class NewDesignPrompts {
   /**
    * Asks for the plan.
    *
+   * @param plain whether {@code --plain} was given; the introduction then has no leading blank line
    * @param folder name of the empty directory
    */
   static Plan ask(Godmode.RunContext context, boolean plain, String folder) throws IOException {
@@ -98,7 +100,8 @@ final class NewDesignPrompts {
       Step step = steps().get(stepIndex);
       String proposal = answersByKey.getOrDefault(step.key(), step.proposal());
       say("\n" + step.question());
-      Prompt.Input input = prompt.line(proposal.isEmpty() ? "> " : "[" + proposal + "] > ", "");
+      Prompt.Input input =
+          prompt.line(proposal.isEmpty() ? "> " : "[" + proposal + "] > ", /* buffer= */ "");
       if (input.command().isEmpty()) {
         try {
           answersByKey.put(
@@ -113,6 +116,7 @@ final class NewDesignPrompts {
           .contains(input.command().get())) {
         return false;
       } else {
+        // The person asked for an explanation, or does not know the answer.
         say("A first guess is enough: you can change the plan in the design record later.");
       }
     }
@@ -163,6 +167,7 @@ final class NewDesignPrompts {
             steps.add(
                 countStep(path(store, "nodes"), "How many members will " + store + " have?")));
     steps.add(countStep(REGIONS, "In how many regions will the system run?"));
+    // A store with one member has no replication to ask about.
     stores.stream()
         .filter(store -> number(path(store, "nodes")) > 1)
         .forEach(store -> steps.addAll(replicationSteps(store)));
@@ -189,7 +194,7 @@ final class NewDesignPrompts {
             FUNCTIONS,
             "What will users do with it? For example: place an order, browse the catalog",
             String.join(", ", services),
-            NewDesignPrompts::functionNames));
+            NewDesignPrompts::parseFunctionNames));
     for (String function : splitAtCommas(answersByKey.getOrDefault(FUNCTIONS, ""))) {
       if (services.size() > 1 && !services.contains(function)) {
         steps.add(
@@ -203,6 +208,7 @@ final class NewDesignPrompts {
     return steps;
   }
 
+  /** Returns the path under which the design record names the service that handles a function. */
   private static String coversPath(String function) {
     return DesignRecordKey.of(DeclaredFunction.COVERS, function);
   }
@@ -215,7 +221,7 @@ final class NewDesignPrompts {
         .toList();
   }
 
-  private static String functionNames(String text) {
+  private static String parseFunctionNames(String text) {
     if (splitAtCommas(text).isEmpty() || text.chars().anyMatch(Character::isISOControl)) {
       throw new UserError("Type at least one function, with commas between several.");
     }

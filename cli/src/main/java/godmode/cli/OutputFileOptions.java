@@ -39,8 +39,8 @@ final class OutputFileOptions {
   private boolean check;
 
   /** Which documents are written, and where. */
-  DocumentRequest documents(List<ReviewSection> parts) {
-    return new DocumentRequest(outputDirectory, parts, Set.copyOf(optionalDocuments));
+  DocumentRequest documents(List<ReviewSection> sections) {
+    return new DocumentRequest(outputDirectory, sections, Set.copyOf(optionalDocuments));
   }
 
   boolean isDryRun() {
@@ -52,7 +52,10 @@ final class OutputFileOptions {
     return check;
   }
 
-  /** Whether the session's row is asked for even where nothing is written. */
+  /**
+   * Whether {@code --log} asks for a log entry although no document is written. {@code --check}
+   * must change no file, not even the log.
+   */
   boolean isLogged() {
     return log && !check;
   }

@@ -20,6 +20,12 @@ import java.util.stream.Collectors;
  * that it is one well-formed document.
  */
 record OutputTargets(List<Output> outputs) {
+
+  /**
+   * One report to write.
+   *
+   * @param file the file that gets the report; empty for standard output
+   */
   private record Output(ReportWriter writer, Optional<Path> file) {}
 
   /** Reads {@code FORMAT} and {@code FORMAT=FILE}; nothing asked means text on standard output. */
@@ -65,7 +71,10 @@ record OutputTargets(List<Output> outputs) {
                             .collect(Collectors.joining(", "))));
   }
 
-  /** Whether standard output carries text, between which questions may stand. */
+  /**
+   * Whether standard output gets the text report, so that questions and remarks can be printed
+   * there without corrupting a format such as JSON.
+   */
   boolean isTextOnly() {
     return outputs.stream()
         .filter(output -> output.file().isEmpty())
@@ -79,7 +88,8 @@ record OutputTargets(List<Output> outputs) {
         output.writer().write(review, request, out);
       } else {
         StringBuilder text = new StringBuilder();
-        // A file gets no colors, and includes the first screen even if the terminal has shown it.
+        // A file gets no colors. The terminal may already show the start of the report, but the
+        // file needs all of it, so the text to skip is empty.
         output.writer().write(review, request.in(TextStyle.PLAIN).after(""), text);
         ReportFile.write(output.file().get(), text.toString());
       }

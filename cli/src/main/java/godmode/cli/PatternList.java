@@ -75,7 +75,10 @@ record PatternList(List<Pattern> patterns) {
     return patterns.stream().filter(pattern -> pattern.theme() == theme).toList();
   }
 
-  /** Returns the languages of a pattern in parentheses; empty if it only has the default one. */
+  /**
+   * Returns the languages of a pattern in parentheses; empty if it exists only in Java, the
+   * default, or is a deployment file, which has no language.
+   */
   private static String languages(Pattern pattern) {
     return pattern.flavours().equals(Set.of(Flavour.JAVA))
             || pattern.flavours().equals(Set.of(Flavour.DEPLOYMENT))

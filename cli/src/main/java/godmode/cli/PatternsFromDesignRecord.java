@@ -14,7 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Derives the patterns to generate, and their sizes, from a design record. */
+/**
+ * Derives the patterns to generate, and their sizes, from a design record.
+ *
+ * @param file the design record: the file with the team's design decisions
+ * @param design selects the patterns that those decisions call for
+ */
 record PatternsFromDesignRecord(Path file, PatternSelector design) {
   private static final int DEFAULT_MEMBERS = 3;
 
@@ -34,12 +39,14 @@ record PatternsFromDesignRecord(Path file, PatternSelector design) {
     StringBuilder lines = new StringBuilder();
     String previousPath = "";
     for (PatternSelector.Followed decision : decisions) {
+      // One value can call for several groups of patterns, which share a heading.
       if (!decision.path().equals(previousPath)) {
         lines.append(decision.path()).append(": ").append(decision.value());
         decision.at().ifPresent(at -> lines.append("  (").append(at).append(')'));
         lines.append('\n');
       }
       previousPath = decision.path();
+      // The patterns are either alternatives, or all needed.
       lines.append("  ").append(decision.isChoice() ? "one of " : "");
       lines.append(
           decision.patterns().stream().map(Pattern::name).collect(Collectors.joining(", ")));
@@ -50,9 +57,12 @@ record PatternsFromDesignRecord(Path file, PatternSelector design) {
 
   /**
    * Returns the generator for a pattern. Options from the command line win over the design record.
+   *
+   * @param members the cluster size from {@code --members}
+   * @param zones the availability zones from {@code --zones}
    */
   CodeGenerator code(
-      Pattern pattern, String folder, Optional<Integer> members, Optional<Zones> zones) {
+      Pattern pattern, String javaPackage, Optional<Integer> members, Optional<Zones> zones) {
     List<PatternSelector.Deployed> clusters = design.deployedBy(pattern);
     // If the pattern fits several clusters, it is unknown whose name and size apply.
     Optional<PatternSelector.Deployed> onlyCluster =
@@ -65,13 +75,14 @@ record PatternsFromDesignRecord(Path file, PatternSelector design) {
                     .orElse(DEFAULT_MEMBERS));
     Zones chosenZones = zones.orElseGet(() -> Zones.of(Math.min(design.zones(), Zones.MAX)));
     return new CodeGenerator(
-        folder,
+        javaPackage,
         memberCount,
         onlyCluster.map(PatternSelector.Deployed::name),
         chosenZones,
-        Set.of());
+        /* leftOut= */ Set.of());
   }
 
+  /** Parses a declared cluster size; the patterns support only 3, 5 or 7 members. */
   private int parseMembers(PatternSelector.Deployed cluster, String text) {
     return Optional.of(text)
         .filter(it -> it.matches("\\d{1,4}"))

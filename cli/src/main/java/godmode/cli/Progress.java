@@ -22,7 +22,7 @@ final class Progress implements AutoCloseable {
 
   private final PrintWriter err;
   private final boolean printsTimings;
-  private final Timer timer = new Timer("progress", true);
+  private final Timer timer = new Timer("progress", /* isDaemon= */ true);
   private final Map<Phase, Long> nanosByPhase = new EnumMap<>(Phase.class);
   private final long startNanos = System.nanoTime();
   private long phaseStartNanos = startNanos;
@@ -90,8 +90,9 @@ final class Progress implements AutoCloseable {
   }
 
   /**
-   * Switches to the phase that the engine reports, within {@link #during}. The reviews that
-   * comparing and verifying run count toward those phases.
+   * Switches to the phase that the engine reports, but only within {@link #during}. Comparing with
+   * known findings and verifying edits run nested reviews, whose time counts toward those two
+   * phases.
    */
   synchronized void enter(Phase next) {
     if (phase != Phase.OTHER && phase != Phase.COMPARE && phase != Phase.VERIFY) {

@@ -36,15 +36,15 @@ interface Prompt {
   }
 
   /**
-   * Lets a person choose from a list. A number counts from 1.
+   * Lets a person choose from a list.
    *
-   * @param items each one or more lines
-   * @param first which one is proposed, from 0; -1 for none
-   * @param hint what is printed below a list that is not redrawn
-   * @param prompt what stands before the cursor
-   * @return a number from 1 or a text that was typed; empty for Enter
+   * @param items the texts of the items, each one or more lines
+   * @param proposedIndex the index of the proposed item; -1 for none
+   * @param hint the text below a list that is not redrawn
+   * @param prompt the text before the cursor
+   * @return the number of an item, counted from 1, or a text that was typed; empty for Enter
    */
-  Input choose(List<String> items, int first, String hint, String prompt);
+  Input choose(List<String> items, int proposedIndex, String hint, String prompt);
 
   /**
    * Lets a person type a line.

@@ -138,6 +138,7 @@ final class ProtocolSimulationOptions {
       fileOptions = Optional.of(OptionsFile.read(optionsFile.get()));
     }
     Map<String, String> parameters = new LinkedHashMap<>();
+    // In a design and in an options file, with() holds the protocol's parameters by name.
     designParameters.ifPresent(design -> parameters.putAll(design.with()));
     fileOptions.ifPresent(options -> parameters.putAll(options.with()));
     parameters.putAll(network.numbers());
@@ -150,6 +151,7 @@ final class ProtocolSimulationOptions {
     Optional<String> chosenMutant = mutant.or(optional(fileOptions.flatMap(OptionsFile::mutant)));
     List<String> faultKinds =
         faults.isEmpty() ? fileOptions.map(OptionsFile::faults).orElse(List.of()) : faults;
+    // A schedule brings its own faults.
     if (faultKinds.isEmpty() && chosenMutant.isPresent() && schedule.isEmpty()) {
       faultKinds = List.of(FaultParser.ALL); // A removed mechanism is only missed under faults.
     }
@@ -182,7 +184,7 @@ final class ProtocolSimulationOptions {
       SimulationReport report =
           runner.report(
               (finishedRuns, failedRuns) -> {
-                progress.tell(finishedRuns, runner.runs(), failedRuns);
+                progress.reportIfDue(finishedRuns, runner.runs(), failedRuns);
                 return interrupt.isHeard();
               });
       out.print(printed(report, format, context));
@@ -210,7 +212,7 @@ final class ProtocolSimulationOptions {
       this.lastReportMillis = context.clock().millis();
     }
 
-    void tell(int finishedRuns, int totalRuns, int failedRuns) {
+    void reportIfDue(int finishedRuns, int totalRuns, int failedRuns) {
       long now = context.clock().millis();
       if (context.isErrorTerminal() && now - lastReportMillis >= intervalMillis) {
         lastReportMillis = now;
