@@ -23,6 +23,7 @@ public final class EventLoop<M> {
   /** The random stream of node 0. Each node has its own, and the network has stream 1. */
   private static final int FIRST_NODE_STREAM = 2;
 
+  /** Orders the waiting events by time. It holds only their slots, which index the arrays below. */
   private final EventHeap queue = new EventHeap();
 
   /** The waiting events by slot, as {@link #pack} encodes them. */
@@ -35,7 +36,10 @@ public final class EventLoop<M> {
   private int freeCount;
 
   private final List<SimulatedNode<?, M>> nodes = new ArrayList<>();
+
+  /** The random generator of each node, so that one node's draws do not affect another's. */
   private final SplitMix64[] randomByNode;
+
   private final Network network;
   private final FaultInjector<M> faults;
   private final Observer<M> observer;
@@ -66,6 +70,7 @@ public final class EventLoop<M> {
       freeSlots[freeCount++] = slot;
     }
     for (Fault fault : schedule.faults()) {
+      // A fault event needs no sender, receiver or generation; the fault itself is the payload.
       enqueue(fault.at(), pack(FAULT_BEGINS, 0, 0, 0), fault);
     }
     for (int i = 0; i < count; i++) {
@@ -176,6 +181,8 @@ public final class EventLoop<M> {
       enqueue(node.pausedUntil, packedEvent, this);
       return;
     }
+    // A timer event is obsolete if the timer was canceled or armed again since; its generation
+    // tells.
     if (!node.fires(timer, generation)) {
       return;
     }
@@ -193,6 +200,7 @@ public final class EventLoop<M> {
     observer.fault(now, fault, begins);
     if (begins) {
       faults.begin(fault, now);
+      // A duration of 0 means that the fault never ends.
       if (fault.lasts() > 0) {
         enqueue(now + fault.lasts(), pack(FAULT_ENDS, 0, 0, 0), fault);
       }
@@ -200,6 +208,7 @@ public final class EventLoop<M> {
     }
     if (fault instanceof Fault.Crash crash) {
       outbox.self = crash.node();
+      // The node stays down if a different crash had already stopped it.
       if (faults.restart(crash, outbox)) {
         SimulatedNode<?, M> node = nodes.get(crash.node());
         flushIfRequested(node);
@@ -211,6 +220,8 @@ public final class EventLoop<M> {
   }
 
   private void flushIfRequested(SimulatedNode<?, M> node) {
+    // A step requests an fsync through the outbox; the state after the step then survives a power
+    // loss.
     if (outbox.flushes) {
       node.flushed();
       outbox.flushes = false;
@@ -227,6 +238,7 @@ public final class EventLoop<M> {
     observer.sent(now, from, to, message, arrivalTime);
     if (arrivalTime != Network.NEVER) {
       enqueue(arrivalTime, pack(DELIVER, from, to, 0), message);
+      // The network may also deliver a second copy of the message.
       long duplicateArrivalTime = network.again(now, from, to);
       if (duplicateArrivalTime != Network.NEVER) {
         observer.sent(now, from, to, message, duplicateArrivalTime);
@@ -238,6 +250,7 @@ public final class EventLoop<M> {
   void arm(int self, int timer, long minDelay, long maxDelay) {
     long delay = minDelay == maxDelay ? minDelay : randomByNode[self].between(minDelay, maxDelay);
     SimulatedNode<?, M> node = node(self);
+    // inTruth converts the delay from the node's drifting clock to simulated time.
     enqueue(now + node.inTruth(delay), pack(TIMER, timer, self, node.arm(timer)), this);
   }
 

@@ -10,6 +10,8 @@ import java.util.Map;
 final class FaultInjector<M> {
   private final List<SimulatedNode<?, M>> nodes;
   private final Network network;
+
+  /** The number of servers, which are the first nodes; the others are clients. */
   private final int servers;
 
   /** The crash that has stopped each node that is down. */
@@ -33,6 +35,7 @@ final class FaultInjector<M> {
     for (int link : fault.cuts(nodeCount)) {
       network.cut(link / nodeCount, link % nodeCount);
     }
+    // A crash of a node that is already down has no effect.
     if (fault instanceof Fault.Crash crash && nodes.get(crash.node()).isUp) {
       nodes.get(crash.node()).stop();
       crashesByNode.put(crash.node(), crash);
@@ -55,6 +58,7 @@ final class FaultInjector<M> {
 
   /** The number of nodes that a fault can affect. */
   private int affectedNodeCount(Fault fault) {
+    // Only the isolation of a whole site includes clients; all other faults strike servers.
     return fault instanceof Fault.Site ? nodes.size() : servers;
   }
 
@@ -66,6 +70,8 @@ final class FaultInjector<M> {
     crashesByNode.remove(crash.node());
     SimulatedNode<?, M> node = nodes.get(crash.node());
     switch (crash.disk()) {
+      // After a process crash all writes are kept, after a power loss only the flushed ones, and a
+      // replaced machine starts empty.
       case KEPT -> node.restart(out);
       case UNSYNCED -> node.restartFlushed(out);
       case LOST -> node.start(out);

@@ -19,7 +19,7 @@ public interface Observer<M> {
   /** A timer fired. */
   default void fired(long now, int node, int timer) {}
 
-  /** A node has made a step. */
+  /** A node has handled a message or timer; {@code before} and {@code after} are its states. */
   default void stepped(long now, int node, Object before, Object after) {}
 
   /** A fault began, or ended. */

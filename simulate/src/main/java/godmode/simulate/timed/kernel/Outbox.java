@@ -23,6 +23,12 @@ public interface Outbox<M> {
   /** Flushes to the disk: the state after this step survives a loss of power. */
   void flush();
 
-  /** A client begins or ends an operation. */
+  /**
+   * Adds to the client history that an operation begins or ends.
+   *
+   * @param edge the kind of event, such as the beginning of a write or the end of a read
+   * @param item the number of the item that is read or written
+   * @param value the value that is written, or that was read
+   */
   void record(ClientJournal.Edge edge, int item, int value);
 }

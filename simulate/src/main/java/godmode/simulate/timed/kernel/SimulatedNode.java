@@ -8,12 +8,18 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedNode<S, M> {
   private static final int MILLION = 1_000_000;
 
+  /** The index of this node. */
   final int self;
+
   private final Protocol<S, M> protocol;
   private @Nullable S state;
+
+  /** The state at the last fsync, which survives a power loss; null if there was none. */
   private @Nullable S flushedState;
 
   boolean isUp = true;
+
+  /** The time until which the node is frozen, as in a garbage collection pause. */
   long pausedUntil;
 
   /** The generation with which each timer was armed; 0 if it is not armed. */
@@ -25,6 +31,8 @@ final class SimulatedNode<S, M> {
   private long clockSetAt;
 
   private long clockValueWhenSet;
+
+  /** How much too fast the clock runs, in parts per million. */
   private int driftPpm;
 
   SimulatedNode(int self, Protocol<S, M> protocol) {
@@ -123,6 +131,10 @@ final class SimulatedNode<S, M> {
         : (long) (clockNanos * (MILLION / (double) (MILLION + driftPpm)));
   }
 
+  /**
+   * Makes the clock jump by {@code step} nanoseconds, and drift by {@code newDrift} parts per
+   * million from then on.
+   */
   void setClock(long now, long step, int newDrift) {
     clockValueWhenSet = clock(now) + step;
     clockSetAt = now;

@@ -50,7 +50,12 @@ public sealed interface Latency {
     }
   }
 
-  /** At least so much, and then exponentially distributed. */
+  /**
+   * A minimum latency plus an exponentially distributed extra delay.
+   *
+   * @param least the minimum
+   * @param mean the mean of the extra delay
+   */
   record Exponential(long least, long mean) implements Latency {
     public Exponential {
       requireNonNegative(least);

@@ -19,8 +19,14 @@ public final class Network {
 
   private final NetworkConditions conditions;
   private final SplitMix64 random;
+
+  /** How many faults currently block each link. */
   private final short[] cutCounts;
+
+  /** The time until which congestion holds back the messages of each link. */
   private final long[] cloggedUntil;
+
+  /** When the latest in-order message of each link arrives; empty if order is not kept. */
   private final long[] lastArrival;
 
   /**
@@ -75,6 +81,7 @@ public final class Network {
     if (cloggedUntil[link] > now) {
       arrivalTime = Math.max(arrivalTime, cloggedUntil[link]);
     }
+    // On an ordered link, as with TCP, a message cannot arrive before the previous one.
     if (conditions.inOrder() && !isReordered) {
       arrivalTime = Math.max(arrivalTime, lastArrival[link]);
       lastArrival[link] = arrivalTime;

@@ -70,6 +70,8 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
   public State receive(State state, int from, BullyMessage message, Outbox<BullyMessage> out) {
     if (message instanceof Elect) {
       out.send(from, new Alive());
+      // A lower node's election starts one here too, unless one is running or this node already
+      // leads.
       return state.isAsking || state.isLeader() ? state : startElection(state.self, out);
     }
     if (message instanceof Alive) {
@@ -78,7 +80,8 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
       return new State(state.self, state.leader, false);
     }
     if (message instanceof Leader) {
-      // A node challenges a leader that is lower than itself.
+      // A node challenges a leader that is lower than itself, unless it is the faulty "meek"
+      // variant.
       if (from < state.self && !isMeek) {
         return state.isAsking || state.isLeader() ? state : startElection(state.self, out);
       }
@@ -94,6 +97,7 @@ public record Bully(int nodes, long heartbeat, long timeout, boolean isMeek)
     if (timer == HEARTBEAT_TIMER) {
       return state.isLeader() ? lead(state.self, out) : state;
     }
+    // A leader ignores the election timer, which may still be armed from before it won.
     if (state.isLeader()) {
       return state;
     }

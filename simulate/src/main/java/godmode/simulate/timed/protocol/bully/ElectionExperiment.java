@@ -56,7 +56,10 @@ public final class ElectionExperiment implements Experiment {
 
   /** Adds up for how long there were two leaders, and none. */
   private static final class Leaders extends InvariantChecks<BullyMessage> {
+
+    /** The nodes that currently consider themselves the leader. */
     private final BitSet leading = new BitSet();
+
     private long lastChangeTime;
     private long nanosWithoutLeader;
     private long nanosWithSeveralLeaders;
@@ -79,6 +82,7 @@ public final class ElectionExperiment implements Experiment {
 
     @Override
     public void fault(long now, Fault fault, boolean begins) {
+      // A crashed node makes no step, so it is removed from the leaders here.
       if (fault instanceof Fault.Crash crash && begins) {
         accountTimeUntil(now);
         leading.clear(crash.node());
@@ -97,10 +101,13 @@ public final class ElectionExperiment implements Experiment {
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
     long heartbeat = configuration.number("heartbeat");
+    // The parameter "patience" is the election timeout, which must allow for one heartbeat to
+    // arrive.
     long patience = configuration.number("patience");
     if (heartbeat < 1 || patience <= heartbeat) {
       throw new IllegalArgumentException("heartbeat is above 0, and patience longer");
     }
+    // lacks() tells whether the run uses that mutant, a variant without one safety mechanism.
     Bully bully =
         new Bully(configuration.nodes(), heartbeat, patience, configuration.lacks("meek"));
     Leaders leaders = new Leaders();

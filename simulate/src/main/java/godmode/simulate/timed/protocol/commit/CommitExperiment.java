@@ -33,7 +33,12 @@ public final class CommitExperiment implements Experiment {
   /** How long the run continues after the last fault, so that transactions can end. */
   private static final long QUIET = 10 * ExperimentPlan.SECOND;
 
+  /**
+   * This name and the next two are those of mutants: variants that lack one safety mechanism.
+   * {@code configuration.lacks} tells whether a run uses one.
+   */
   private static final String FORGETFUL = "forgetful-coordinator";
+
   private static final String IMPATIENT = "impatient";
   private static final String NO_FLUSH = "no-flush";
   private static final ProtocolMetadata METADATA =
@@ -62,6 +67,7 @@ public final class CommitExperiment implements Experiment {
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
+    // A participant's ended() maps each finished transaction to whether it was committed.
     if (before instanceof Participant.State oldState
         && after instanceof Participant.State newState
         && newState.ended().size() > oldState.ended().size()) {
@@ -74,6 +80,7 @@ public final class CommitExperiment implements Experiment {
     return Optional.empty();
   }
 
+  /** Records the outcome of each transaction, and checks that all databases agree on it. */
   private static final class Decisions extends InvariantChecks<CommitMessage> {
     private final Map<Integer, Boolean> isCommittedByTransaction = new HashMap<>();
 
@@ -83,6 +90,7 @@ public final class CommitExperiment implements Experiment {
 
     @Override
     public void stepped(long now, int node, Object before, Object after) {
+      // Only a step in which a participant has finished a transaction is of interest.
       if (!(before instanceof Participant.State oldState)
           || !(after instanceof Participant.State newState)
           || oldState.ended().size() == newState.ended().size()) {
@@ -106,9 +114,11 @@ public final class CommitExperiment implements Experiment {
 
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
+    // The parameter "patience" is how long the coordinator waits for votes.
     long patience = configuration.number("patience");
     long askInterval = configuration.number("asks-every");
     long transactionInterval = configuration.number("between");
+    // A database votes no once in this many transactions.
     int refusalsOneIn = configuration.count("refusals-one-in");
     if (configuration.nodes() < 2
         || patience < 1
@@ -148,10 +158,12 @@ public final class CommitExperiment implements Experiment {
         .states(Participant.State.class)
         .forEach(
             (node, state) -> {
+              // waits() holds how long each transaction stayed prepared without a decision.
               state
                   .waits()
                   .forEach(
                       nanos -> finalChecks.measures().add(Metric.time("time in doubt"), nanos));
+              // A node that is down cannot make progress, so only running nodes must have finished.
               if (finalChecks.isUp(node) && !state.prepared().isEmpty()) {
                 finalChecks.violated(ENDED, configuration.name(node) + " is prepared and waits");
               }

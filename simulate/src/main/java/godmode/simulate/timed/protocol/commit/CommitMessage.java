@@ -2,7 +2,8 @@ package godmode.simulate.timed.protocol.commit;
 
 /** What a coordinator and its participants send each other. */
 public sealed interface CommitMessage {
-  /** Asks a participant to prepare. */
+
+  /** Asks a participant to prepare the transaction with this number. */
   record Prepare(int transaction) implements CommitMessage {}
 
   /** A participant's vote. */

@@ -59,6 +59,7 @@ public record Coordinator(int participants, long timeout, long pause, long until
   @Override
   public State expire(State state, int timer, Outbox<CommitMessage> out) {
     if (timer == VOTE_TIMER) {
+      // Votes that are still missing at the timeout abort the transaction.
       return state.isOpen ? decide(state, false, out) : state;
     }
     if (out.clock() >= until) {
@@ -85,6 +86,7 @@ public record Coordinator(int participants, long timeout, long pause, long until
 
   @Override
   public State receive(State state, int from, CommitMessage message, Outbox<CommitMessage> out) {
+    // A late vote for a transaction that is already decided is ignored.
     if (message instanceof Vote vote && state.isOpen && vote.transaction() == state.transaction) {
       if (!vote.isYes()) {
         return decide(state, false, out);

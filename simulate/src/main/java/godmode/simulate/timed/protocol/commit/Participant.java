@@ -60,6 +60,7 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
   }
 
   private State prepare(State state, int from, int transaction, Outbox<CommitMessage> out) {
+    // A delayed or duplicated request for a finished transaction is ignored.
     if (state.ended.containsKey(transaction)) {
       return state;
     }
@@ -89,6 +90,7 @@ public record Participant(int refusals, long asks, boolean isPatient, boolean is
     Map<Integer, Boolean> ended = new TreeMap<>(state.ended);
     ended.put(transaction, isCommit);
     List<Long> waits = new ArrayList<>(state.waits);
+    // A transaction that this database refused, or never saw, was not prepared and did not wait.
     if (preparedAt != null) {
       waits.add(out.clock() - preparedAt);
     }

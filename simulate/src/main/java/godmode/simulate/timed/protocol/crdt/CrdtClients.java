@@ -45,6 +45,7 @@ record CrdtClients<C>(int replicas, int changes, long pause)
   /** There is a timer for each replica. */
   @Override
   public State expire(State state, int replica, Outbox<CrdtMessage<C>> out) {
+    // The round is the number of changes that this replica has been asked for so far.
     int round = state.asked.get(replica);
     if (round == changes) {
       return state;

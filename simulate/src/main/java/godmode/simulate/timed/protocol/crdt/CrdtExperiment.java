@@ -30,7 +30,13 @@ public final class CrdtExperiment implements Experiment {
   private static final String TYPE = "type";
   private static final String DEFAULT_TYPE = "or-set";
   private static final List<String> TYPES = List.copyOf(CrdtWorkloads.all().keySet());
+
+  /**
+   * This name and the next are those of mutants: deliberately faulty variants of the protocol.
+   * {@code configuration.lacks} tells whether a run uses one.
+   */
   private static final String SEND_ONCE = "send-once";
+
   private static final String OLD_IDENTITY = "old-identity";
 
   /** Types that identify changes by their replica, and whose final state reveals a reused name. */
@@ -74,6 +80,7 @@ public final class CrdtExperiment implements Experiment {
 
   @Override
   public String describeMessage(Object message) {
+    // whole() marks a full state, which is sent when the peer is too far behind for deltas.
     if (message instanceof CrdtMessage.Deltas<?> deltas) {
       return "%s: %d changes, %d entries"
           .formatted(deltas.whole() ? "whole copy" : "deltas", deltas.changes(), deltas.entries());
@@ -84,6 +91,7 @@ public final class CrdtExperiment implements Experiment {
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
+    // made() grows whenever the replica makes a change of its own.
     return before instanceof DeltaReplica.State<?> oldState
             && after instanceof DeltaReplica.State<?> newState
             && oldState.made() < newState.made()
@@ -96,7 +104,10 @@ public final class CrdtExperiment implements Experiment {
     return Map.of(TYPE, type(configuration));
   }
 
-  /** The type that was asked for, or else one that the mutant is of. */
+  /**
+   * Returns the CRDT type that the user chose. If a mutant is selected without a type, it returns a
+   * type that has this mutant.
+   */
   private static String type(ProtocolRunConfiguration configuration) {
     Optional<String> mutant = configuration.plan().mutant();
     if (configuration.isSet(TYPE) || mutant.isEmpty()) {
@@ -106,6 +117,7 @@ public final class CrdtExperiment implements Experiment {
     return fittingTypes.contains(DEFAULT_TYPE) ? DEFAULT_TYPE : fittingTypes.get(0);
   }
 
+  /** Returns the CRDT types to which a mutant applies. */
   private static List<String> typesOf(String mutant) {
     if (mutant.equals(OLD_IDENTITY)) {
       return TYPES_WITH_REPLICA_NAMES;
@@ -137,6 +149,7 @@ public final class CrdtExperiment implements Experiment {
     int nodes = configuration.nodes();
     long changes = configuration.number("changes");
     long sendInterval = configuration.number("every");
+    // The fanout is the number of peers to which a replica sends its deltas in each interval.
     int fanout = configuration.count("fanout");
     if (nodes < 2) {
       throw new IllegalArgumentException("1 replica has no other to agree with; 2 at least");
@@ -155,6 +168,7 @@ public final class CrdtExperiment implements Experiment {
         nodes,
         sendInterval,
         fanout,
+        // The parameter "keeps" limits the number of deltas in a replica's log.
         configuration.count("keeps"),
         !configuration.lacks(SEND_ONCE),
         !configuration.lacks(OLD_IDENTITY));
@@ -195,10 +209,12 @@ public final class CrdtExperiment implements Experiment {
                         .copy(entry.getValue())
                         .equals(recorder.copy(firstState(runningStates))))
             .findFirst();
+    // A replica that is down might hold changes that the others lack, so all must be running.
     boolean doAllAgree =
         differingReplica.isEmpty() && runningStates.size() == configuration.nodes();
     recorder.measure(configuration.duration(), doAllAgree);
     if (doAllAgree) {
+      // wrong() compares the common value with the one that the recorded changes should give.
       recorder.wrong(firstState(runningStates)).ifPresent(what -> ending.violated(MEANING, what));
     }
     differingReplica.ifPresent(

@@ -8,11 +8,13 @@ import java.util.List;
  * @param <C> the type that is replicated
  */
 sealed interface CrdtMessage<C> {
+
   /**
-   * A delta as it was made, or the copy of a replica.
+   * A delta as it was made, or the full state of a replica.
    *
-   * @param from who made it, or passed it on
-   * @param numbers of the changes in it
+   * @param from the replica that made it, or passed it on
+   * @param delta a CRDT value that holds the changes
+   * @param numbers the unique numbers of the changes in it
    */
   record Part<C>(int from, C delta, ChangeSet numbers) {}
 
@@ -24,7 +26,10 @@ sealed interface CrdtMessage<C> {
    */
   record Tie(int session, int joins) {}
 
-  /** A user makes the change of a round. */
+  /**
+   * A client asks a replica to make its next change; {@code round} counts that replica's changes
+   * from 0.
+   */
   record Change<C>(int round) implements CrdtMessage<C> {}
 
   /** A replica that is new or has lost its disk requests the full state. */

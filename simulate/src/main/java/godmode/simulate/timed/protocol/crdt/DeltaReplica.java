@@ -103,6 +103,8 @@ record DeltaReplica<C>(
 
   /** The change that a replica makes in a round. */
   CrdtWorkload.Turn turn(State<?> state, int round) {
+    // A session above 0 means that the disk was lost. The new name keeps new changes distinct from
+    // old ones.
     String name =
         "r" + (state.self + 1) + (renames && state.session > 0 ? "-" + state.session : "");
     return new CrdtWorkload.Turn(state.self, round, round * nodes + state.self, name);
@@ -112,6 +114,7 @@ record DeltaReplica<C>(
   @Override
   public State<C> start(int self, Outbox<CrdtMessage<C>> out) {
     flushAndStartTimer(out);
+    // The cluster starts at time 0, so a later start is that of a replica that has lost its disk.
     boolean isNew = out.clock() != 0;
     Set<Integer> unheard = new HashSet<>();
     for (int node = 0; isNew && node < nodes; node++) {
@@ -165,6 +168,7 @@ record DeltaReplica<C>(
     List<Part<C>> log = new ArrayList<>(state.log);
     for (Part<C> part : parts) {
       copy = workload.merge(copy, part.delta());
+      // Only a delta with unseen changes is forwarded, or deltas would circulate forever.
       if (!seen.covers(part.numbers())) {
         seen = seen.and(part.numbers());
         log.add(part);
@@ -181,9 +185,12 @@ record DeltaReplica<C>(
       int drawn = out.random(nodes - 1);
       // Draws among the other nodes, by skipping its own number.
       int peer = drawn < state.self ? drawn : drawn + 1;
+      // The request for the peer's full state may have been lost, so it is repeated until it is
+      // answered.
       if (state.unheard.contains(peer)) {
         out.send(peer, new CrdtMessage.Joined<>());
       }
+      // The peer already has the whole log.
       if (sent.get(peer) == state.end()) {
         continue;
       }
@@ -191,6 +198,7 @@ record DeltaReplica<C>(
       if (!pendingDeltas.parts().isEmpty()) {
         out.send(peer, pendingDeltas);
       }
+      // If all pending deltas came from the peer, or nothing is resent, they count as delivered.
       // Otherwise the position advances only with the peer's acknowledgment.
       if (pendingDeltas.parts().isEmpty() || !insists) {
         sent.set(peer, state.end());
@@ -206,6 +214,7 @@ record DeltaReplica<C>(
       parts.add(new Part<>(state.self, state.copy, state.seen));
     } else {
       for (Part<C> part : state.log.subList((int) (peerPosition - state.first), state.log.size())) {
+        // A delta is not sent back to the peer that it came from.
         if (part.from() != peer) {
           parts.add(new Part<>(state.self, part.delta(), part.numbers()));
         }

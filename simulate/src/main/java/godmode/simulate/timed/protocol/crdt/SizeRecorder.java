@@ -18,14 +18,23 @@ final class SizeRecorder<C> extends InvariantChecks<CrdtMessage<C>> {
 
   private final DeltaReplica<C> replica;
   private final CrdtWorkload<C> workload;
+
+  /**
+   * Every change that a replica has made, with the changes that it had seen, by its unique number.
+   */
   private final TreeMap<Integer, Update> updatesByNumber = new TreeMap<>();
 
   /** The changes of replicas that lost their disk, which may never have been sent. */
   private final Set<Integer> mayBeGone = new HashSet<>();
 
   private long lastChangeTime;
+
+  /** When a replica last got a change that was new to it. */
   private long lastArrivalTime;
+
+  /** The most entries that a replica's CRDT value has had; entries are the measure of its size. */
   private int copyEntriesMax;
+
   private int messageEntriesMax;
   private int logSizeMax;
   private long fullStatesSent;
@@ -50,17 +59,22 @@ final class SizeRecorder<C> extends InvariantChecks<CrdtMessage<C>> {
   public void sent(long now, int from, int to, CrdtMessage<C> message, long arrives) {
     if (message instanceof CrdtMessage.Deltas<C> deltas) {
       messageEntriesMax = Math.max(messageEntriesMax, deltas.entries());
+      // whole() marks a message that carries the full state instead of deltas.
       fullStatesSent += deltas.whole() ? 1 : 0;
     }
   }
 
   @Override
   public void stepped(long now, int node, Object before, Object after) {
+    // seen() holds the numbers of the changes in a replica's value; a step that adds none is
+    // ignored.
     if (!(before instanceof DeltaReplica.State<?> oldState)
         || !(after instanceof DeltaReplica.State<?> newState)
         || oldState.seen().size() == newState.seen().size()) {
       return;
     }
+    // made() is the round after the replica's last own change, so it has just made one, rather than
+    // received one.
     if (oldState.made() < newState.made()) {
       CrdtWorkload.Turn turn = replica.turn(newState, newState.made() - 1);
       updatesByNumber.put(turn.number(), new Update(turn, oldState.seen()));

@@ -10,7 +10,8 @@ import godmode.simulate.timed.protocol.failover.FailoverMessage.Write;
 /**
  * A client that looks for the primary and abandons requests that time out.
  *
- * @param servers it may ask, from 0
+ * @param servers the number of servers, which are the nodes from 0 on; the clients follow them
+ * @param items the number of items that it reads and writes
  * @param thinkTime mean time between two requests, in nanoseconds
  * @param timeout the request timeout
  * @param until the time after which it starts no request
@@ -26,8 +27,12 @@ public record FailoverClient(int servers, int items, long thinkTime, long timeou
   /**
    * Its state.
    *
+   * @param self its own node number
+   * @param serial the number of its current or last request
    * @param target the server that it takes for the primary
-   * @param value that it writes; 0 if it reads
+   * @param item the item that this request reads or writes
+   * @param value the value that it writes; 0 if it reads
+   * @param isWaiting whether the request still awaits its reply
    */
   public record State(int self, int serial, int target, int item, int value, boolean isWaiting) {}
 
@@ -78,6 +83,7 @@ public record FailoverClient(int servers, int items, long thinkTime, long timeou
         || from != state.target) {
       return state;
     }
+    // The server refused because it is not the primary, so the next request tries a random one.
     if (!reply.isDone()) {
       out.record(Edge.FAILED, state.item, state.value);
       return startThinking(state, out.random(servers), out);

@@ -25,7 +25,13 @@ public final class FailoverExperiment implements Experiment {
 
   private static final long QUIET_PERIOD = 5 * ExperimentPlan.SECOND;
   private static final int ITEMS = 3;
+
+  /**
+   * This name and the next two are those of mutants: variants that lack one safety mechanism.
+   * {@code configuration.lacks} tells whether a run uses one.
+   */
   private static final String ASYNCHRONOUS = "asynchronous";
+
   private static final String NO_FENCING = "no-fencing";
   private static final String FORGETFUL = "forgetful-monitor";
   private static final ProtocolMetadata METADATA =
@@ -54,6 +60,7 @@ public final class FailoverExperiment implements Experiment {
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
+    // A view is a numbered choice of a primary and its standbys; a new number means a new choice.
     if (before instanceof Monitor.State oldState
         && after instanceof Monitor.State newState
         && oldState.view().number() != newState.view().number()) {
@@ -70,6 +77,7 @@ public final class FailoverExperiment implements Experiment {
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
     long heartbeatInterval = configuration.number("beat");
     long failureTimeout = configuration.number("patience");
+    // The monitor must wait for longer than one heartbeat interval before it declares a failure.
     if (heartbeatInterval < 1 || failureTimeout <= heartbeatInterval) {
       throw new IllegalArgumentException("beat is above 0, and patience longer");
     }

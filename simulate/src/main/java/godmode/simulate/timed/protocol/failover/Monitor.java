@@ -38,6 +38,7 @@ public record Monitor(int servers, long timeout, boolean flushes)
 
   @Override
   public State start(int self, Outbox<FailoverMessage> out) {
+    // The monitor has only one timer, with the number 0.
     out.setTimer(0, timeout / 4, timeout / 4);
     List<Integer> allServers = new ArrayList<>();
     Map<Integer, Long> heard = new TreeMap<>();
@@ -79,6 +80,8 @@ public record Monitor(int servers, long timeout, boolean flushes)
     }
     Map<Integer, Long> heard = new TreeMap<>(state.heard);
     heard.put(from, out.clock());
+    // A settled heartbeat is the primary's report that all members have its writes. It counts only
+    // for the current view.
     boolean areMembersInSync = beat.isSettled() && beat.view() == state.view.number();
     return new State(state.view, areMembersInSync ? state.view.members() : state.safe, heard);
   }
@@ -99,6 +102,8 @@ public record Monitor(int servers, long timeout, boolean flushes)
     boolean isPrimaryUp = running.contains(state.view.primary());
     // A new view needs a server with every write, and is due if the running servers have changed.
     if (!runningInSync.isEmpty() && !(isPrimaryUp && running.equals(state.view.members()))) {
+      // The primary stays if it runs and has every write; otherwise the first such server is
+      // promoted.
       int primary =
           isPrimaryUp && runningInSync.contains(state.view.primary())
               ? state.view.primary()
