@@ -33,9 +33,15 @@ final class QuestionScreen {
   static final String REQUIRED = "This question is required. Ctrl-C quits and keeps your answers.";
 
   private final Question question;
+
+  /** The position in the interview, with the check that validates and saves each answer. */
   private final Progress progress;
+
   private final Prompt prompt;
-  private final ReportRequest request;
+
+  /** The width and style of the printed text. */
+  private final ReportRequest textSettings;
+
   private final Consumer<String> out;
   private final ScreenAnswers answers;
 
@@ -48,7 +54,7 @@ final class QuestionScreen {
     this.question = question;
     this.progress = progress;
     this.prompt = prompt;
-    this.request = request;
+    this.textSettings = request;
     this.out = out;
     this.answers = new ScreenAnswers(question, progress, prompt, request, out);
   }
@@ -71,7 +77,7 @@ final class QuestionScreen {
       }
       // A field needs its own sentence only if the question's sentence does not ask for it.
       if (question.fields().size() > 1 && !field.sentence().equals(question.sentence())) {
-        out.accept(QuestionText.sentence(field, request));
+        out.accept(QuestionText.sentence(field, textSettings));
       }
       Optional<Reply> command = askField(field);
       if (command.isEmpty()) {
@@ -114,36 +120,43 @@ final class QuestionScreen {
    *     invalid answer
    */
   private Prompt.Input readAnswer(QuestionField field, boolean showsChoices) {
+    // An arrow-key prompt preselects or prefills the current value; a plain one only prints lines.
+    boolean preselects = prompt.marks();
     Optional<String> currentValue = Optional.of(answers.now(field)).filter(text -> !text.isEmpty());
     String hint =
         answers.has(field)
-            ? QuestionText.remark("Enter keeps " + answers.now(field) + ".", request)
-            : prompt.marks()
-                ? QuestionText.hintWithPreselection(answers.asked(field), request)
-                : QuestionText.hint(answers.asked(field), request);
+            ? QuestionText.remark("Enter keeps " + answers.now(field) + ".", textSettings)
+            : preselects
+                ? QuestionText.hintWithPreselection(answers.asked(field), textSettings)
+                : QuestionText.hint(answers.asked(field), textSettings);
 
-    if (prompt.marks()) {
+    // An arrow-key prompt redraws its list in place, so the hint is printed above it.
+    if (preselects) {
       out.accept(showsChoices ? hint : "");
     }
-    if (field.choices().isEmpty() && prompt.marks()) {
+    // A field without choices takes free text.
+    if (field.choices().isEmpty() && preselects) {
       return prompt.line(QuestionText.prompt(Optional.empty()), currentValue.orElse(""));
     }
-    if (field.choices().isEmpty() || (!showsChoices && !prompt.marks())) {
+    // After an invalid answer, a plain prompt reads another line without listing the choices again.
+    if (field.choices().isEmpty() || (!showsChoices && !preselects)) {
       out.accept(showsChoices ? hint : "");
-      return prompt.line(QuestionText.prompt(currentValue), "");
+      return prompt.line(QuestionText.prompt(currentValue), /* buffer= */ "");
     }
     List<String> values = field.choices().stream().map(AnswerChoice::value).toList();
-    int cursor = currentValue.map(value -> values.indexOf(choiceOf(value))).orElse(-1);
+    int preselectedIndex = currentValue.map(value -> values.indexOf(choiceOf(value))).orElse(-1);
     List<String> items =
-        new ArrayList<>(QuestionText.choices(field, answers.mayNotKnow(field), true, request));
-    if (cursor < 0 && prompt.marks()) {
+        new ArrayList<>(
+            QuestionText.choices(
+                field, answers.mayNotKnow(field), /* numbered= */ true, textSettings));
+    if (preselectedIndex < 0 && preselects) {
       // Without a proposal, Enter must not choose an answer that nobody picked.
       items.add(field.mayStayEmpty() ? "      skip" : "      (choose one)");
-      Prompt.Input input = prompt.choose(items, items.size() - 1, hint, "");
+      Prompt.Input input = prompt.choose(items, items.size() - 1, hint, /* prompt= */ "");
       // Choosing the added item equals an empty answer.
       return input.text().equals(Integer.toString(items.size())) ? Prompt.Input.text("") : input;
     }
-    return prompt.choose(items, cursor, hint, QuestionText.prompt(currentValue));
+    return prompt.choose(items, preselectedIndex, hint, QuestionText.prompt(currentValue));
   }
 
   /**
@@ -154,9 +167,10 @@ final class QuestionScreen {
     return value.startsWith(AnswerChoices.STALE) ? AnswerChoices.STALE : value;
   }
 
+  /** Handles a command typed instead of an answer; returns a reply if it ends this question. */
   private Optional<Reply> command(Prompt.Command command, QuestionField field) {
     switch (command) {
-      case EXPLAIN -> out.accept(QuestionText.why(question, request));
+      case EXPLAIN -> out.accept(QuestionText.why(question, textSettings));
       case BACK -> {
         return Optional.of(Reply.BACK);
       }
@@ -185,13 +199,14 @@ final class QuestionScreen {
     if (skipCount >= SKIPS_MAX) {
       return Optional.of(Reply.ENOUGH);
     }
-    out.accept(QuestionText.remark(REQUIRED, request));
+    out.accept(QuestionText.remark(REQUIRED, textSettings));
     return Optional.empty();
   }
 
   /** A form: everything as it is proposed, to be taken as a whole or changed line by line. */
   private Reply form() {
     boolean isFirstRound = true;
+    // The key is the field's path in the design record, such as "data.orders.reads".
     Map<String, String> valuesByPath = new LinkedHashMap<>();
     question
         .fields()
@@ -224,11 +239,14 @@ final class QuestionScreen {
         } else if (!input.text().isEmpty()) {
           out.accept(
               QuestionText.remark(
-                  "Type a number from 1 to " + fields.size() + ", or press Enter.", request));
+                  "Type a number from 1 to " + fields.size() + ", or press Enter.", textSettings));
         } else if (missing.isEmpty()) {
+          // An arrow-key prompt does not leave its list on the screen, so the accepted values are
+          // printed.
           if (prompt.marks()) {
             out.accept(
-                QuestionText.taken(QuestionText.rows(fields, valuesByPath, request), request));
+                QuestionText.taken(
+                    QuestionText.rows(fields, valuesByPath, textSettings), textSettings));
           }
           return new Reply.Answered(answers.all(fields));
         } else {
@@ -243,20 +261,21 @@ final class QuestionScreen {
 
   private Prompt.Input readFormInput(
       List<QuestionField> fields, List<QuestionField> missing, Map<String, String> valuesByPath) {
-    List<QuestionText.Row> rows = QuestionText.rows(fields, valuesByPath, request);
+    List<QuestionText.Row> rows = QuestionText.rows(fields, valuesByPath, textSettings);
     String hint =
         missing.isEmpty()
             ? "Enter accepts all; type a number to edit a line."
             : "Enter continues with the missing answers (?); type a number to edit a line.";
+    // A plain prompt has no arrow keys, so the form is printed and a row number is typed.
     if (!prompt.marks()) {
-      out.accept(QuestionText.form(rows, request));
-      out.accept(QuestionText.remark(hint, request));
-      return prompt.line("    > ", "");
+      out.accept(QuestionText.form(rows, textSettings));
+      out.accept(QuestionText.remark(hint, textSettings));
+      return prompt.line("    > ", /* buffer= */ "");
     }
     List<String> items = new ArrayList<>();
     items.add(missing.isEmpty() ? "    accept all" : "    answer what is missing (?)");
-    items.addAll(QuestionText.items(rows, request));
-    Prompt.Input input = prompt.choose(items, 0, "", "");
+    items.addAll(QuestionText.items(rows, textSettings));
+    Prompt.Input input = prompt.choose(items, /* first= */ 0, /* hint= */ "", /* prompt= */ "");
     if (input.command().isPresent() || !input.text().matches("\\d{1,3}")) {
       return input;
     }
@@ -277,7 +296,7 @@ final class QuestionScreen {
   private Optional<Reply> askMissing(List<QuestionField> missing) {
     for (QuestionField field : missing) {
       if (question.applies(field, answers.texts())) {
-        out.accept(QuestionText.sentence(field, request));
+        out.accept(QuestionText.sentence(field, textSettings));
         Optional<Reply> interruption = askField(field);
         if (interruption.isPresent()) {
           // Going back from here returns to the form.
@@ -289,17 +308,20 @@ final class QuestionScreen {
   }
 
   private void change(QuestionField field) {
+    // Such a field holds a recommendation, and departing from it is recorded with a reason.
     if (field.role() == Role.CHOICE) {
       disagree(field);
       return;
     }
-    out.accept(QuestionText.sentence(field, request));
+    out.accept(QuestionText.sentence(field, textSettings));
     askField(field);
   }
 
   /** Asks for a choice other than the recommended one, and for its reason. */
   private void disagree(QuestionField field) {
-    question.advice(field).ifPresent(advice -> out.accept(QuestionText.advice(advice, request)));
+    question
+        .advice(field)
+        .ifPresent(advice -> out.accept(QuestionText.advice(advice, textSettings)));
     Prompt.Input otherChoice =
         prompt.line("    your choice, Enter keeps the recommended one > ", "");
     if (otherChoice.command().isPresent() || otherChoice.text().isEmpty()) {
@@ -307,7 +329,7 @@ final class QuestionScreen {
     }
     Optional<String> problem = progress.check().problem(field.path(), otherChoice.text());
     if (problem.isPresent()) {
-      out.accept(QuestionText.remark(problem.get(), request));
+      out.accept(QuestionText.remark(problem.get(), textSettings));
       return;
     }
     String why = "";

@@ -65,6 +65,10 @@ final class ReproduceCommand implements Callable<Integer> {
   }
 
   private final Godmode.RunContext context;
+
+  /**
+   * Whether the user agreed to download an artifact, by its name, so that each is asked for once.
+   */
   private final Map<String, Boolean> downloadConsents = new HashMap<>();
 
   @Spec private CommandSpec spec;
@@ -176,10 +180,11 @@ final class ReproduceCommand implements Callable<Integer> {
     return Runner.run(
         experiment,
         programs,
-        (name, event) -> {
+        (runName, event) -> {
+          // After Ctrl-C, the remaining events are not printed.
           if (!interrupt.isHeard()) {
             err.println(
-                UntrustedTextEscaper.line("  %-13s %s".formatted(name, ResultText.of(event))));
+                UntrustedTextEscaper.line("  %-13s %s".formatted(runName, ResultText.of(event))));
           }
         });
   }
@@ -205,6 +210,7 @@ final class ReproduceCommand implements Callable<Integer> {
     SessionRequest request =
         SessionRequest.of(paths, context.clock())
             .in(environment.map(Environment::named))
+            // Informational findings are included, since the requested rule may report only those.
             .withRemarks(true);
     Review review = new Session(Engine.bundled(), request).review();
     Planner planner = new Planner(review, store);
@@ -261,6 +267,8 @@ final class ReproduceCommand implements Callable<Integer> {
   }
 
   private static ExitCode exitCode(List<Result> results) {
+    // Bad news: the harm that a rule predicts occurred, or the servers did worse than the failure
+    // table says.
     if (results.stream().anyMatch(Result::isBadNews)) {
       return ExitCode.FINDINGS;
     }
@@ -268,6 +276,7 @@ final class ReproduceCommand implements Callable<Integer> {
     if (verdicts.contains(Verdict.INCONCLUSIVE)) {
       return ExitCode.OPEN;
     }
+    // If no experiment had a scenario to run, nothing was tried at all.
     return verdicts.stream().allMatch(Verdict.NO_SCENARIO::equals)
         ? ExitCode.NOTHING_FOUND
         : ExitCode.OK;

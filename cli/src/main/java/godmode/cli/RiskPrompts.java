@@ -26,6 +26,8 @@ final class RiskPrompts {
 
   private final RiskEditor editor;
   private final CorrectionDialog dialog;
+
+  /** The risks whose fixes are on the screen, in the order of their numbers. */
   private List<Risk> risks = List.of();
 
   RiskPrompts(RiskEditor editor, CorrectionDialog dialog) {
@@ -33,6 +35,7 @@ final class RiskPrompts {
     this.dialog = dialog;
   }
 
+  /** Reads rejections until the user accepts the list or no risk is left. */
   void confirm() {
     show();
     while (!risks.isEmpty()) {
@@ -44,7 +47,9 @@ final class RiskPrompts {
         editor.restore();
         show();
         // Enter, "y", "yes" and "ok" accept the list.
-      } else if (input.command().isPresent() || input.text().matches("(?i)|y|yes|ok")) {
+      } else if (
+      /* Any other command ends the dialog. */ input.command().isPresent()
+          || input.text().matches("(?i)|y|yes|ok")) {
         return;
       } else {
         dialog.echo(input.text());
@@ -62,6 +67,7 @@ final class RiskPrompts {
     }
     try {
       String reason = Objects.requireNonNullElse(rejection.group(2), "");
+      // The editor returns a message if it refuses the reason, and nothing on success.
       editor
           .dismiss(
               risks.get(number - 1),

@@ -14,14 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a run ends.
+ * Decides the exit code of a review.
  *
- * @param asked the parts that were asked for; empty for the whole design
- * @param gate which findings are new, and bad enough to fail
- * @param openFails whether open questions fail, where the command line says so
+ * @param asked the sections that flags such as {@code --cap} selected; empty for the whole design
+ * @param gate decides which findings are new and severe enough to fail the run
+ * @param openFails whether open questions fail the run, if the command line or the configuration
+ *     says so
  * @param stale whether committed documents differ from what would be written
- * @param needed whether a decision is open that an asked part needs
- * @param strict whether input that could not be read fails
+ * @param needed whether a decision that a selected section needs is still unanswered
+ * @param strict whether input that could not be read fails the run
  */
 record RunOutcome(
     Review review,
@@ -49,6 +50,7 @@ record RunOutcome(
   /** The exit code and why. */
   ExitReason reason() {
     ExitCode code = code();
+    // The report itself explains success and blocking findings; other causes are not visible in it.
     boolean isShownInReport =
         code == ExitCode.OK || (code == ExitCode.FINDINGS && hasBlockingFindings());
     return new ExitReason(code.value(), why(code), isShownInReport);
@@ -58,6 +60,8 @@ record RunOutcome(
     return switch (code) {
       case DEFECT -> "internal error in godmode, no result";
       case FINDINGS ->
+          // With a comparison against known findings (a baseline or a revision), only new ones
+          // fail.
           hasBlockingFindings()
               ? (gate.comparison().isPresent() ? "new " : "")
                   + "findings at or above --fail-on "
@@ -95,6 +99,7 @@ record RunOutcome(
         SectionFindingFilter.of(
             review, asked.stream().flatMap(section -> section.items().stream()).toList());
     return review.findings().stream()
+        // A finding that compares two revisions counts whichever sections were selected.
         .filter(finding -> finding.isAboutChange() || sectionFindings.contains(finding))
         .toList();
   }
@@ -108,6 +113,9 @@ record RunOutcome(
             .orElseGet(() -> review.open().stream().anyMatch(this::isStarted));
   }
 
+  /**
+   * Whether the design record already has an answer in the group of fields of this open decision.
+   */
   private boolean isStarted(OpenDecision decision) {
     List<String> openPath = DesignRecordKey.split(decision.path());
     return review.declared().all().keySet().stream()
@@ -120,6 +128,7 @@ record RunOutcome(
     // In "data.orders.reads", the parts are the section, the name and the group of fields.
     // Listing the stores of some data decides nothing about it.
     boolean onlyListsStores = declaredPath.size() > 2 && declaredPath.get(2).equals("stores");
+    // A path of fewer than four parts has no group of fields, so the same section is enough.
     return declaredPath.get(0).equals(openPath.get(0))
         && !onlyListsStores
         && (openPath.size() < 4
@@ -127,6 +136,7 @@ record RunOutcome(
   }
 
   private boolean isUnreadFailing() {
+    // Advisory input is needed only by opt-in analyses, so failing to read it is no strict failure.
     return strict && review.topology().unread().stream().anyMatch(it -> !it.isAdvisory());
   }
 }

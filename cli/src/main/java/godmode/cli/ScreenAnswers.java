@@ -21,10 +21,18 @@ import java.util.function.Consumer;
 /** Validates, stores and echoes the answers given on one screen. */
 final class ScreenAnswers {
   private final Question question;
+
+  /** The position in the interview, with the check that validates and saves each answer. */
   private final Progress progress;
+
   private final Prompt prompt;
-  private final ReportRequest request;
+
+  /** The width and style of the printed text. */
+  private final ReportRequest textSettings;
+
   private final Consumer<String> out;
+
+  /** The answers by their path in the design record, such as {@code data.orders.reads}. */
   private final Map<String, FieldValue> answersByPath = new LinkedHashMap<>();
 
   /** Texts that were refused, which the prompt offers again for editing. */
@@ -42,7 +50,7 @@ final class ScreenAnswers {
     this.question = question;
     this.progress = progress;
     this.prompt = prompt;
-    this.request = request;
+    this.textSettings = request;
     this.out = out;
   }
 
@@ -73,7 +81,9 @@ final class ScreenAnswers {
             .proposal()
             .ifPresent(
                 it ->
-                    values.put(field.path(), new FieldValue(it.value(), Provenance.CONFIRMED, "")));
+                    values.put(
+                        field.path(),
+                        new FieldValue(it.value(), Provenance.CONFIRMED, /* because= */ "")));
       }
     }
     return values;
@@ -94,14 +104,16 @@ final class ScreenAnswers {
         : field;
   }
 
+  /** Whether "not sure" is allowed, which needs a safe value that can be assumed instead. */
   boolean mayNotKnow(QuestionField field) {
     // A gate is a required question, on which the rest of the design depends.
     return !question.gate() && !field.safe().isEmpty();
   }
 
+  /** Handles the answer "not sure" by assuming the field's safe value, if that is allowed. */
   void notKnown(QuestionField field) {
     if (mayNotKnow(field)) {
-      take(field, new FieldValue(field.safe(), Provenance.ASSUMED, ""));
+      take(field, new FieldValue(field.safe(), Provenance.ASSUMED, /* because= */ ""));
       show(field);
       remark("Using " + field.safe() + "; recorded as an open risk.");
     } else {
@@ -141,7 +153,10 @@ final class ScreenAnswers {
     }
     refusedTextsByPath.remove(field.path());
     boolean isProposed = field.proposal().filter(it -> it.value().equals(value)).isPresent();
-    take(field, new FieldValue(value, isProposed ? Provenance.CONFIRMED : Provenance.ANSWERED, ""));
+    take(
+        field,
+        new FieldValue(
+            value, isProposed ? Provenance.CONFIRMED : Provenance.ANSWERED, /* because= */ ""));
     show(field);
     return true;
   }
@@ -162,12 +177,14 @@ final class ScreenAnswers {
 
   /** Enter alone. A line that held something was emptied on purpose, and that is no answer. */
   private boolean takeEmpty(QuestionField field) {
-    boolean wasEmptied = prompt.marks() && field.choices().isEmpty() && !now(field).isEmpty();
+    boolean prefillsLine = prompt.marks();
+    boolean wasEmptied = prefillsLine && field.choices().isEmpty() && !now(field).isEmpty();
     refusedTextsByPath.remove(field.path());
     if (wasEmptied && field.role() != Role.OPTIONAL) {
       remark("Type an answer.");
       return false;
     }
+    // Enter keeps an earlier answer.
     if (!wasEmptied && has(field)) {
       show(field);
       return true;
@@ -180,6 +197,7 @@ final class ScreenAnswers {
       show(field);
       return true;
     }
+    // A gate question is required, so skipping is not offered.
     remark(
         question.gate()
             ? "No default; type an answer."
@@ -213,10 +231,11 @@ final class ScreenAnswers {
     Map<String, String> textsByPath = new LinkedHashMap<>();
     all(List.of(field)).forEach((path, value) -> textsByPath.put(path, value.text()));
     out.accept(
-        QuestionText.taken(QuestionText.rows(List.of(field), textsByPath, request), request));
+        QuestionText.taken(
+            QuestionText.rows(List.of(field), textsByPath, textSettings), textSettings));
   }
 
   private void remark(String text) {
-    out.accept(QuestionText.remark(text, request));
+    out.accept(QuestionText.remark(text, textSettings));
   }
 }

@@ -69,6 +69,7 @@ final class ServeCommand implements Callable<Integer> {
     }
     PrintWriter err = spec.commandLine().getErr();
     Operations operations = Operations.in(root.workspace(), context.clock(), context.user());
+    // The default operation is run once, and its response is discarded.
     operations.named(Operations.SKILL).orElseThrow().answer(WARM_UP);
     HttpServer server =
         HttpServer.start(

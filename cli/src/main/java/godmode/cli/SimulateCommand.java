@@ -159,10 +159,11 @@ final class SimulateCommand implements Callable<Integer> {
     }
     String requested =
         protocolOptions.protocol(requestedName).orElseThrow(SimulateCommand::nothingAsked);
-    boolean isModel = RuleSimulator.named().containsKey(requested);
+    // A standalone model has its own name and needs neither a rule nor a repository.
+    boolean isStandaloneModel = RuleSimulator.named().containsKey(requested);
     // A name can be both a protocol and a model; an option for protocols then selects the protocol.
     if (SimulationRunner.protocols().containsKey(requested)
-        && !(isModel && !protocolOptions.isAsked())) {
+        && !(isStandaloneModel && !protocolOptions.isAsked())) {
       return runProtocol(requested, out, err);
     }
     if (protocolOptions.isAsked()) {
@@ -215,7 +216,8 @@ final class SimulateCommand implements Callable<Integer> {
             (name, description) -> {
               out.println(String.format(Locale.ROOT, "  %-17s %s", name, description));
               String mutants = String.join(", ", SimulationRunner.mutants(name).keySet());
-              out.print(WrappedMessage.beside("    without:", 13, mutants, LIST_COLUMNS));
+              out.print(
+                  WrappedMessage.beside("    without:", /* column= */ 13, mutants, LIST_COLUMNS));
             });
     return ExitCode.OK.value();
   }
@@ -225,6 +227,7 @@ final class SimulateCommand implements Callable<Integer> {
       throw new UserError("--replay works only for models; repeat a protocol run with its --seed");
     }
     Optional<DesignParameters> designParameters = Optional.empty();
+    // With --design, the protocol takes its values from the repository.
     if (protocolOptions.isOfDesign()) {
       Session session = new Session(Engine.bundled(), request());
       if (session.analysis().topology().isEmpty()) {
@@ -289,6 +292,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private static ExitCode code(CounterexampleSearchResult result) {
     return result.match(
+        // A replayed execution is also returned as found, although it may end without a violation.
         found -> found.counterexample().endsInViolation() ? ExitCode.FINDINGS : ExitCode.OK,
         exhausted -> ExitCode.OK,
         unfinished -> ExitCode.OPEN,

@@ -106,7 +106,13 @@ final class SimulatedNetworkOptions {
     return numbers;
   }
 
-  /** Servers and where they are: the command line, else a file of options, else a design. */
+  /**
+   * Decides how many servers there are and where: by the command line, else the options file, else
+   * the design.
+   *
+   * @param nodes the value of {@code --nodes}
+   * @param ofDesign the values taken from the repository; present only with {@code --design}
+   */
   SimulationRequest.Placement where(
       Optional<Integer> nodes,
       Optional<OptionsFile> optionsFile,
@@ -136,6 +142,7 @@ final class SimulatedNetworkOptions {
         roundTrip
             .or(() -> optionsFile.flatMap(OptionsFile::roundTrip))
             .or(() -> design.flatMap(DesignParameters::roundTrip)),
+        // "of" is the name of the component that the design's values describe, such as "etcd".
         ofDesign.map(DesignParameters::of));
   }
 

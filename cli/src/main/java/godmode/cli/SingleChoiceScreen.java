@@ -20,11 +20,21 @@ import java.util.function.Consumer;
 /** A question that one option answers as a whole, with an optional reason for a change. */
 final class SingleChoiceScreen {
   private final Question question;
+
+  /**
+   * The position in the interview, with the check that validates answers and applies corrections.
+   */
   private final Progress progress;
+
   private final Prompt prompt;
-  private final ReportRequest request;
+
+  /** The width and style of the printed text. */
+  private final ReportRequest textSettings;
+
   private final Consumer<String> out;
   private final List<AnswerConsequences.Option> options;
+
+  /** Whether the person asked to finish the interview at the prompt for the reason. */
   private boolean isLast;
 
   SingleChoiceScreen(
@@ -36,7 +46,7 @@ final class SingleChoiceScreen {
     this.question = question;
     this.progress = progress;
     this.prompt = prompt;
-    this.request = request;
+    this.textSettings = request;
     this.out = out;
     this.options = question.consequences().options();
   }
@@ -48,9 +58,9 @@ final class SingleChoiceScreen {
     for (int skips = 0; skips < QuestionScreen.SKIPS_MAX; ) {
       Prompt.Input input =
           prompt.choose(
-              AnswerOptionsText.items(options, request),
+              AnswerOptionsText.items(options, textSettings),
               proposedIndex,
-              "",
+              /* hint= */ "",
               QuestionText.prompt(Optional.of(proposedName)));
       if (input.command().isEmpty()) {
         int index = input.text().isEmpty() ? proposedIndex : index(input.text());
@@ -68,7 +78,7 @@ final class SingleChoiceScreen {
         continue;
       }
       switch (input.command().get()) {
-        case EXPLAIN -> out.accept(QuestionText.why(question, request));
+        case EXPLAIN -> out.accept(QuestionText.why(question, textSettings));
         case BACK -> {
           return Optional.of(Reply.BACK);
         }
@@ -76,6 +86,7 @@ final class SingleChoiceScreen {
           return Optional.of(Reply.ENOUGH);
         }
         case LEAVE, NOT_KNOWN -> {
+          // A gate question is required, so it is asked again instead of being skipped.
           if (!question.gate()) {
             return Optional.of(Reply.LEFT);
           }
@@ -87,12 +98,16 @@ final class SingleChoiceScreen {
     return Optional.of(Reply.ENOUGH);
   }
 
-  /** A text that names no option may correct what a function needs. */
+  /**
+   * Handles a text that names no option. On the screen about the system's user-facing functions, it
+   * is a correction of what one of them depends on; a number or any other screen refuses it.
+   */
   private Optional<Reply> correctOrRefuse(String text) {
     if (question.topic() != QuestionTopic.FUNCTIONS || text.matches("\\d+")) {
       return refuse("Type a number from 1 to " + (options.size() + 1) + ".");
     }
-    out.accept(prompt.marks() ? QuestionText.plain("  > " + text, request) : "");
+    // An arrow-key prompt does not leave the typed text on the screen, so it is repeated.
+    out.accept(prompt.marks() ? QuestionText.plain("  > " + text, textSettings) : "");
     Optional<String> problem = progress.check().correct(text);
     return problem.isPresent() ? refuse(problem.get()) : Optional.of(Reply.CORRECTED);
   }
@@ -113,7 +128,7 @@ final class SingleChoiceScreen {
   }
 
   private Optional<Reply> refuse(String reason) {
-    out.accept(QuestionText.remark(reason, request));
+    out.accept(QuestionText.remark(reason, textSettings));
     return Optional.empty();
   }
 
@@ -123,7 +138,7 @@ final class SingleChoiceScreen {
     if (problem.isPresent()) {
       return refuse(problem.get());
     }
-    out.accept(AnswerOptionsText.taken(option, request));
+    out.accept(AnswerOptionsText.taken(option, textSettings));
     Map<String, Reply.FieldValue> answers = new LinkedHashMap<>();
     // A reason is asked for only if the option changes something.
     Optional<String> reasonPath =
@@ -143,17 +158,23 @@ final class SingleChoiceScreen {
       problem = progress.check().problem(reasonPath.get(), input.text());
       if (problem.isEmpty()) {
         answers.put(
-            reasonPath.get(), new Reply.FieldValue(input.text(), Reply.Provenance.ANSWERED, ""));
-        out.accept(prompt.marks() ? QuestionText.plain("  > " + input.text(), request) : "");
+            reasonPath.get(),
+            new Reply.FieldValue(input.text(), Reply.Provenance.ANSWERED, /* because= */ ""));
+        // An arrow-key prompt does not leave the typed text on the screen, so it is repeated.
+        out.accept(prompt.marks() ? QuestionText.plain("  > " + input.text(), textSettings) : "");
         break;
       }
       refuse(problem.get());
     }
+    // The answers hold at most the reason so far; giving one makes it more than a mere
+    // confirmation.
     Reply.Provenance provenance =
         isProposed && answers.isEmpty() ? Reply.Provenance.CONFIRMED : Reply.Provenance.ANSWERED;
     option
         .values()
-        .forEach((field, value) -> answers.put(field, new Reply.FieldValue(value, provenance, "")));
+        .forEach(
+            (field, value) ->
+                answers.put(field, new Reply.FieldValue(value, provenance, /* because= */ "")));
     return Optional.of(new Reply.Answered(answers));
   }
 

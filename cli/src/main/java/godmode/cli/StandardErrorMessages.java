@@ -44,6 +44,7 @@ final class StandardErrorMessages {
         .unread()
         .forEach(unread -> say(unread.at() + ": " + unread.why(), err));
     notices(session.review(), err);
+    // A defect is an internal error of godmode, which may be why nothing was found.
     boolean hasDefect = session.review().notices().stream().anyMatch(notice -> notice.defect());
     err.println(
         "godmode: no components found: none of "
@@ -54,12 +55,13 @@ final class StandardErrorMessages {
   }
 
   /**
-   * Says how open decisions are answered without a terminal.
+   * Prints how to answer the open decisions without a terminal.
    *
-   * @param gated whether they keep everything else from being designed
-   * @param shown which the report shows already
-   * @param further what no rule waits for, but recommendations do
-   * @param columns of the terminal
+   * @param needed the open decisions that rules need
+   * @param gated whether a required decision is open, which keeps the design from being written
+   * @param shown the open decisions that the report already lists
+   * @param further unanswered fields that only recommendations need, and no rule
+   * @param columns the width of the terminal
    */
   static void open(
       List<OpenDecision> needed,

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 /**
  * Lists the manual steps that remain after code generation.
  *
+ * @param folder the project directory into which the code was generated
  * @param flavour the language or framework of the generated code
- * @param patterns in the order in which they were asked for
+ * @param patterns the generated patterns, such as an outbox, in the order of the request
  * @param files the generated files of all patterns
  */
 record StepsAfterGeneration(
@@ -51,7 +52,10 @@ record StepsAfterGeneration(
     return patterns.stream().filter(pattern -> pattern.flavours().contains(flavour)).toList();
   }
 
-  /** What the build file does not name; a parent or another module may have it all the same. */
+  /**
+   * The paragraph about libraries that the build file lacks; a parent or another module may still
+   * provide them. Only Java code needs any.
+   */
   private Optional<String> libraries() throws IOException {
     // A generated pom.xml already lists the libraries.
     if (!flavour.isJava()

@@ -20,7 +20,11 @@ final class StorePrompts {
 
   private final TopologyCorrectionEditor editor;
   private final CorrectionDialog dialog;
+
+  /** The name of the store. */
   private final String name;
+
+  /** The answers so far, by their field name in the design record, such as {@code members}. */
   private final Map<String, String> fields = new LinkedHashMap<>();
 
   StorePrompts(TopologyCorrectionEditor editor, CorrectionDialog dialog, String name) {
@@ -42,9 +46,11 @@ final class StorePrompts {
     } else if (typedProduct.isEmpty() || !take("technology", product(typedProduct))) {
       ask("technology", "Which product is it?", "");
     }
+    // No product was given, so there is nothing to record.
     if (fields.isEmpty()) {
       throw new CorrectionDialog.Canceled();
     }
+    // A serverless store has no members or disks to ask about; a new store has no detected product.
     if (!isServerless(Optional.empty())) {
       fields.put("members", "1");
       askPlace(" If it has more than one member, add their number, as in 'managed 2'.");
@@ -120,6 +126,7 @@ final class StorePrompts {
     while (true) {
       String text = dialog.line(question + (current.isEmpty() ? "" : " [" + current + "]"));
       String value =
+          // An empty answer needs no conversion, so it takes the default branch.
           switch (text.isEmpty() ? "" : field) {
             case "technology" -> product(text);
             case "used-by" -> fullNames(text);
