@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A sequence, such as a text (RGA; Roh et al., Replicated Abstract Data Types, 2011). Each element
  * follows the left neighbor that its writer saw, and the latest of several insertions at one
- * position comes first. A removed element leaves a tombstone until {@link #collect}.
+ * position comes first. A removed element leaves a tombstone until {@link #collect}. A row is one
+ * insertion, and its dot is its unique id: the replica that made it and a sequence number.
  */
 public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowableArray<E>> {
 
@@ -33,6 +34,9 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
   /** The insertions whose left neighbor has not arrived yet. */
   private final SortedMap<Dot, Insertion<E>> waiting;
 
+  /**
+   * The dots of all insertions that have arrived, including those whose tombstones were dropped.
+   */
   private final CausalContext seen;
 
   /** The highest Lamport time of any insertion. */
@@ -98,8 +102,9 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
   @Override
   public ReplicatedGrowableArray<E> merge(ReplicatedGrowableArray<E> other) {
     List<Insertion<E>> otherRows = other.held();
-    if (other.seen.changes()
-        > otherRows.size()) { // It has dropped tombstones, which only a state merge handles.
+    // Having seen more insertions than it holds, the other has dropped tombstones, which only a
+    // state merge handles.
+    if (other.seen.changes() > otherRows.size()) {
       return mergeStates(other, otherRows);
     }
     List<Insertion<E>> newRows = newRows(otherRows);
@@ -141,6 +146,7 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
     for (Insertion<E> row : insertions) {
       latestTime = Math.max(latestTime, row.time());
       if (seen.contains(row.dot())) {
+        // A known insertion matters only if it has become a tombstone.
         order.again(row);
       } else {
         unseenRows.add(row);
@@ -164,7 +170,7 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
       Insertion<E> otherRow = onlyInOther.remove(row.dot());
       if (otherRow != null) {
         mergedRows.add(row.merge(otherRow));
-      } else if (!other.seen.contains(row.dot())) {
+      } else if (!other.seen.contains(row.dot())) { // else the other has dropped its tombstone
         mergedRows.add(row);
       }
     }
@@ -211,6 +217,7 @@ public final class ReplicatedGrowableArray<E> implements Crdt<ReplicatedGrowable
     return new ReplicatedGrowableArray<>(InsertionOrder.of(kept), merged.seen, merged.time);
   }
 
+  /** All insertions that it stores: the placed ones, then those that wait. */
   private List<Insertion<E>> held() {
     List<Insertion<E>> heldRows = rows.all();
     heldRows.addAll(waiting.values());

@@ -17,11 +17,17 @@ final class SequenceBlocks<E> {
 
   private final List<Block<E>> blocks;
 
-  /** A place in the sequence. */
+  /**
+   * A place in the sequence.
+   *
+   * @param block the index of a block
+   * @param row the index of an insertion within that block
+   */
   record Place(int block, int row) {}
 
   /**
-   * A run of adjacent insertions.
+   * A run of adjacent insertions. The dot of an insertion is its id: a replica and a sequence
+   * number.
    *
    * @param visible how many of them are not tombstones
    * @param low the lowest number of their dots, so that a search can skip most blocks
@@ -80,6 +86,7 @@ final class SequenceBlocks<E> {
       if (visibleRows.size() == count) {
         break;
       }
+      // A block that ends before the first wanted element is skipped as a whole.
       if (visibleBeforeBlock + block.visible > from) {
         int visibleIndex = visibleBeforeBlock;
         for (Insertion<E> row : block.rows) {
@@ -144,9 +151,11 @@ final class SequenceBlocks<E> {
     int rowIndex = after.map(place -> place.row + 1).orElse(0);
     while (true) {
       List<Insertion<E>> rows = blocks.get(blockIndex).rows;
+      // Newer insertions at the same position stay to the left of this one.
       while (rowIndex < rows.size() && rows.get(rowIndex).precedes(row)) {
         rowIndex++;
       }
+      // At the end of a block, the search continues in the next one, if there is one.
       if (rowIndex < rows.size() || blockIndex == blocks.size() - 1) {
         return inserted(blockIndex, rowIndex, row);
       }

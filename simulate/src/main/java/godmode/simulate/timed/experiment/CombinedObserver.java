@@ -3,7 +3,16 @@ package godmode.simulate.timed.experiment;
 import godmode.simulate.timed.fault.Fault;
 import godmode.simulate.timed.kernel.Observer;
 
-/** Forwards the events of a run to two observers, the protocol's checks first. */
+/**
+ * Forwards the events of a run to two observers, the protocol's checks first. The parameters {@code
+ * from}, {@code to} and {@code node} are indexes of nodes, {@code now} and {@code arrives} are
+ * simulated times in nanoseconds, and {@code before} and {@code after} are the states of a node
+ * around one step.
+ *
+ * @param <M> the type of the protocol's messages
+ * @param checks the invariant checks of the protocol
+ * @param other any further observer, such as the recorder of a timeline
+ */
 public record CombinedObserver<M>(Observer<M> checks, Observer<Object> other)
     implements Observer<M> {
   @Override

@@ -77,6 +77,7 @@ public final class EndOfRunChecks<M> {
 
   /** Checks that the client history is linearizable. */
   public void checkLinearizable() {
-    RegisterHistoryChecker.linearizable(journal()).ifPresent(what -> violated(LINEARIZABLE, what));
+    RegisterHistoryChecker.linearizable(journal())
+        .ifPresent(description -> violated(LINEARIZABLE, description));
   }
 }

@@ -23,10 +23,15 @@ public final class EventRecorder implements Observer<Object> {
 
   private final Experiment experiment;
   private final ProtocolRunConfiguration configuration;
+
+  /** The names of the nodes, by index. */
   private final List<String> names;
+
   private final int messagesMax;
   private final Deque<Event> messages = new ArrayDeque<>();
   private final Deque<Event> changes = new ArrayDeque<>();
+
+  /** The kept messages as they were shortly after the last change or fault. */
   private List<Event> messagesAroundChange = List.of();
 
   /** How many messages were sent since the last change or fault; -1 before the first one. */
@@ -55,9 +60,10 @@ public final class EventRecorder implements Observer<Object> {
   }
 
   @Override
-  public void sent(long now, int from, int to, Object message, long arrives) {
-    Kind kind = arrives == LOST ? Kind.LOST : Kind.MESSAGE;
-    long end = arrives == LOST ? now : arrives;
+  public void sent(long now, int from, int to, Object message, long arrivalTime) {
+    // A message that never arrives has the special arrival time LOST.
+    Kind kind = arrivalTime == LOST ? Kind.LOST : Kind.MESSAGE;
+    long end = arrivalTime == LOST ? now : arrivalTime;
     keep(
         messages,
         messagesMax,
@@ -76,6 +82,7 @@ public final class EventRecorder implements Observer<Object> {
 
   @Override
   public void fault(long now, Fault fault, boolean begins) {
+    // The timeline shows a fault at its first node.
     int node = fault.nodes().get(0);
     String text = FaultScheduleFormatter.describe(fault, names);
     changed(new Event(Kind.FAULT, now, node, node, now, begins ? text : "ends: " + text));
@@ -93,6 +100,7 @@ public final class EventRecorder implements Observer<Object> {
     boolean isPastLastChange = violations.isEmpty() && messagesSinceChange >= MESSAGES_AFTER_CHANGE;
     events.addAll(isPastLastChange ? messagesAroundChange : messages);
     for (Violation violation : violations) {
+      // A violation belongs to no node, so both node indexes are 0.
       events.add(
           new Event(
               Kind.VIOLATION,

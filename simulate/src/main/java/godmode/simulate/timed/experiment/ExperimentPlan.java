@@ -16,6 +16,8 @@ import java.util.TreeMap;
 /**
  * The configuration of an experiment. Times are in nanoseconds.
  *
+ * @param place the servers and their sites
+ * @param rates how often the network loses, duplicates and reorders messages
  * @param clients the number of clients, assigned round-robin to the servers' sites
  * @param duration how long clients send requests and faults occur; a quiet period follows
  * @param faults the faults to draw at random
@@ -46,22 +48,27 @@ public record ExperimentPlan(
   /**
    * A default plan: these servers at one site, a reliable network, three clients and ten seconds.
    */
-  public static ExperimentPlan of(int nodes) {
+  public static ExperimentPlan of(int serverCount) {
     List<String> names = new ArrayList<>();
-    for (int i = 1; i <= nodes; i++) {
+    for (int i = 1; i <= serverCount; i++) {
       names.add("n" + i);
     }
     return new ExperimentPlan(
-        new ServerPlacement(names, Collections.nCopies(nodes, 0), Sites.one(NEAR)),
+        new ServerPlacement(names, Collections.nCopies(serverCount, 0), Sites.one(NEAR)),
         FaultRates.CALM,
-        3,
-        10 * SECOND,
+        /* clients= */ 3,
+        /* duration= */ 10 * SECOND,
         new FaultMix(List.of(), SECOND, SECOND),
         Optional.empty(),
         Map.of());
   }
 
-  /** A copy under faults of these kinds. */
+  /**
+   * A copy under faults of these kinds.
+   *
+   * @param interval the mean time between faults
+   * @param faultDuration the mean duration of a fault
+   */
   public ExperimentPlan under(List<FaultKind> kinds, long interval, long faultDuration) {
     return under(FaultMix.of(kinds, interval, faultDuration));
   }

@@ -28,11 +28,16 @@ public final class MetricRecorder {
 
   /** Adds a value. */
   public MetricRecorder add(Metric metric, long value) {
-    values.computeIfAbsent(metric, m -> new ArrayList<>()).add(value);
+    values.computeIfAbsent(metric, unused -> new ArrayList<>()).add(value);
     return this;
   }
 
-  /** Adds the client metrics up to that time. */
+  /**
+   * Adds the client metrics up to that time.
+   *
+   * @param nodes the number of all nodes, because clients are identified by their node index
+   * @param until when the clients stopped sending requests, in nanoseconds
+   */
   public MetricRecorder clients(ClientJournal journal, int nodes, long until) {
     long[] beginTimeByClient = new long[nodes];
     Arrays.fill(beginTimeByClient, -1);
@@ -41,6 +46,8 @@ public final class MetricRecorder {
     long completedCount = 0;
     for (int i = 0; i < journal.size(); i++) {
       int client = journal.client(i);
+      // The edge says whether an entry is an invocation or a response. Failed operations are not
+      // measured.
       ClientJournal.Edge edge = journal.edge(i);
       if (edge == ClientJournal.Edge.BEGIN_READ || edge == ClientJournal.Edge.BEGIN_WRITE) {
         beginTimeByClient[client] = journal.time(i);

@@ -50,6 +50,7 @@ public final class MetricSample {
   /** Whether most values are so close to the minimum that a linear histogram shows nothing. */
   public boolean isSkewed() {
     // That is so if 90 % of the values lie within a tenth of the maximum from the minimum.
+    // A minimum of zero has neither a ratio nor a logarithm.
     return min() > 0
         && max() / min() >= SKEWED_RATIO
         && quantile(900) - min() < max() / SKEWED_RATIO * 2;

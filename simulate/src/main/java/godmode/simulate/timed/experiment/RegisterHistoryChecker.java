@@ -36,31 +36,45 @@ public final class RegisterHistoryChecker {
     }
   }
 
-  /** A read or a write, between two entries of the journal. */
+  /**
+   * A read or a write, between two entries of the journal.
+   *
+   * @param item the register that it accesses
+   * @param value the value that it wrote or read
+   * @param begin the index of the journal entry of its invocation
+   * @param end the index of the journal entry of its response, or {@link #OPEN}
+   */
   private record Op(boolean writes, int item, int value, int begin, int end) {}
 
   /**
    * The interval between the earliest response and the latest invocation of the operations on one
    * value, in either direction.
+   *
+   * @param low the earlier of the two, as an index into the journal
+   * @param high the later of the two
+   * @param isForward whether the response comes first, so that the register must hold the value
+   *     throughout the interval
    */
   private record Zone(int value, int low, int high, boolean isForward) {}
 
-  private void readEntry(int i, Map<Integer, Op> pendingByClient) {
-    int client = journal.client(i);
-    ClientJournal.Edge edge = journal.edge(i);
+  private void readEntry(int entryIndex, Map<Integer, Op> pendingByClient) {
+    int client = journal.client(entryIndex);
+    ClientJournal.Edge edge = journal.edge(entryIndex);
     if (edge == ClientJournal.Edge.BEGIN_WRITE || edge == ClientJournal.Edge.BEGIN_READ) {
       boolean writes = edge == ClientJournal.Edge.BEGIN_WRITE;
-      pendingByClient.put(client, new Op(writes, journal.item(i), journal.value(i), i, OPEN));
+      pendingByClient.put(
+          client,
+          new Op(writes, journal.item(entryIndex), journal.value(entryIndex), entryIndex, OPEN));
       return;
     }
     Op op = pendingByClient.remove(client);
     if (op == null) {
-      throw new IllegalStateException("entry " + i + " ends what did not begin");
+      throw new IllegalStateException("entry " + entryIndex + " ends what did not begin");
     }
     if (edge == ClientJournal.Edge.END_WRITE) {
-      add(new Op(true, op.item, op.value, op.begin, i));
+      add(new Op(true, op.item, op.value, op.begin, entryIndex));
     } else if (edge == ClientJournal.Edge.END_READ) {
-      add(new Op(false, op.item, journal.value(i), op.begin, i));
+      add(new Op(false, op.item, journal.value(entryIndex), op.begin, entryIndex));
       // A write with an unknown outcome stays open; a failed operation is dropped.
     } else if (edge == ClientJournal.Edge.UNKNOWN && op.writes) {
       add(op);
@@ -106,8 +120,9 @@ public final class RegisterHistoryChecker {
     }
     int staleCount = 0;
     for (Op read : ops) {
-      Op source = writesByValue.get(read.value);
-      int sourceEnd = source == null ? -1 : source.end;
+      Op sourceWrite = writesByValue.get(read.value);
+      // A value without a write is the initial one, which counts as written before the first entry.
+      int sourceEnd = sourceWrite == null ? -1 : sourceWrite.end;
       int endedWriteCount = endedBefore(writesByEnd, read.begin);
       // A read is stale if some write began after its source had ended, and ended before the read
       // began.
@@ -151,6 +166,7 @@ public final class RegisterHistoryChecker {
 
   /** Reads need a write that began before they ended. */
   private Optional<String> readBeforeWrite(int value, List<Op> opsOfValue) {
+    // The initial value needs no write.
     if (value == 0) {
       return Optional.empty();
     }
@@ -183,6 +199,7 @@ public final class RegisterHistoryChecker {
       lastBegin = Math.max(lastBegin, op.begin);
       wasRead = wasRead || !op.writes;
     }
+    // The value has only a write without a response, and nobody read it.
     if (firstEnd == OPEN && !wasRead) {
       return Optional.empty(); // it may never have happened
     }
@@ -228,6 +245,7 @@ public final class RegisterHistoryChecker {
   }
 
   private String time(int entry) {
+    // A zone can reach beyond the journal: that of the initial value begins at -1.
     if (entry < 0 || entry >= journal.size()) {
       return "0 ms";
     }

@@ -49,6 +49,7 @@ public final class RepeatedRuns {
    * @param wrong how many had a violation
    * @param first the first failing run
    * @param measures of all runs
+   * @param events the number of simulated events in all runs
    */
   public record Result(
       int runs,

@@ -8,6 +8,8 @@ import java.util.TreeMap;
 /**
  * The result of one run.
  *
+ * @param seed the seed of its random numbers
+ * @param schedule the faults that were injected
  * @param violations in order; none if everything held
  * @param measures values by metric
  * @param events the number of events

@@ -19,7 +19,10 @@ public record ServerPlacement(List<String> names, List<Integer> siteOf, Sites si
     }
   }
 
-  /** The site of a server; the others are at the sites of servers, in turn. */
+  /**
+   * The site of a node. Nodes beyond the servers, such as clients, are assigned round-robin to the
+   * servers' sites.
+   */
   public int site(int node) {
     return siteOf.get(node % siteOf.size());
   }

@@ -37,6 +37,7 @@ public sealed interface Fault {
    * Some nodes cannot talk to the others.
    *
    * @param nodes one side: one node isolates it, half of them halves the cluster
+   * @param way the blocked direction, as seen from that side
    */
   record Partition(long at, long lasts, List<Integer> nodes, Direction way) implements Fault {
     public Partition {
@@ -74,10 +75,12 @@ public sealed interface Fault {
       distance = Math.min(distance, size - distance);
       // A node sees enough neighbors on each side for a majority. In a ring of three, that would be
       // all nodes, so the link between the first and the last is cut instead.
-      boolean wouldAllSeeEachOther = size / 2 <= (size / 2 + 1) / 2;
+      int neighborsPerSide = (size / 2 + 1) / 2;
+      boolean wouldAllSeeEachOther = size / 2 <= neighborsPerSide;
+      // A ring of one or two nodes has no link to spare, so nothing is cut.
       return wouldAllSeeEachOther
           ? Math.abs(position - otherPosition) < size - 1 || size < 3
-          : distance <= (size / 2 + 1) / 2;
+          : distance <= neighborsPerSide;
     }
   }
 
@@ -151,6 +154,7 @@ public sealed interface Fault {
     if (this instanceof Ring ring) {
       int fromPosition = ring.nodes().indexOf(from);
       int toPosition = ring.nodes().indexOf(to);
+      // Nodes outside the ring are not affected.
       return fromPosition >= 0 && toPosition >= 0 && !ring.sees(fromPosition, toPosition);
     }
     return false;

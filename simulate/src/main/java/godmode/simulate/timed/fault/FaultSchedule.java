@@ -14,15 +14,20 @@ public record FaultSchedule(List<Fault> faults) {
     faults = faults.stream().sorted(Comparator.comparingLong(Fault::at)).toList();
   }
 
-  /** Draws a random schedule up to the horizon. Crashes and partitions end by then. */
+  /**
+   * Draws a random schedule up to the horizon, a time in nanoseconds. Crashes and partitions end by
+   * then.
+   */
   public static FaultSchedule random(
       FaultMix mix, FaultTargets targets, long horizon, SplitMix64 random) {
     List<RandomFaultGenerator> recurringGenerators = new ArrayList<>();
     List<RandomFaultGenerator> initialGenerators = new ArrayList<>();
     mix.sources().stream()
+        // A generator that cuts off a site needs more than one site.
         .filter(generator -> generator.fits(targets))
         .forEach(
             generator ->
+                // An initial generator hits every server once at the start, as a clock offset does.
                 (generator.fromStart() ? initialGenerators : recurringGenerators).add(generator));
     List<Fault> faults = new ArrayList<>();
     long startTime =

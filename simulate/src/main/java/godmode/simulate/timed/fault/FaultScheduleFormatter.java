@@ -17,6 +17,7 @@ public final class FaultScheduleFormatter {
    */
   public static String of(Fault fault, List<String> names) {
     String fields = faultFields(fault, names);
+    // A duration of 0 means that the fault has no end.
     String durationField = fault.lasts() > 0 ? ", for: " + time(fault.lasts()) : "";
     return "{at: " + time(fault.at()) + ", " + fields + durationField + "}";
   }
@@ -57,6 +58,7 @@ public final class FaultScheduleFormatter {
           + (clock.step() != 0 ? ", step: " + time(clock.step()) : "")
           + (clock.drift() != 0 ? ", drift: " + clock.drift() + "ppm" : "");
     }
+    // The remaining kind is the congestion of a link.
     return "clog: " + nodes;
   }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param kind what a protocol has to withstand
  * @param fromStart whether one hits every server at the start, instead of faults following each
  *     other
+ * @param drawing creates one fault
  */
 public record RandomFaultGenerator(
     String name, FaultKind kind, boolean fromStart, Drawing drawing) {
@@ -22,7 +23,10 @@ public record RandomFaultGenerator(
 
   private static final List<RandomFaultGenerator> ALL = createAll();
 
-  /** Draws a fault with the given start and duration, in nanoseconds. */
+  /**
+   * Draws a fault with the given start ({@code at}) and duration ({@code lasts}), in nanoseconds.
+   * {@code node} is a random server, for faults that hit only one.
+   */
   @FunctionalInterface
   interface Drawing {
     Fault draw(FaultTargets targets, int node, long at, long lasts, SplitMix64 random);
@@ -31,7 +35,7 @@ public record RandomFaultGenerator(
   /** How many nodes are on one side of a cut. */
   @FunctionalInterface
   private interface Side {
-    int of(int nodes, SplitMix64 random);
+    int of(int serverCount, SplitMix64 random);
   }
 
   /** All sources. The general source of a kind has the kind's name. */
@@ -50,7 +54,7 @@ public record RandomFaultGenerator(
     return named(name).orElseThrow(() -> new IllegalStateException("no source of " + name));
   }
 
-  /** Whether it has any target. */
+  /** Whether it has any target. Cutting off a site needs at least two sites. */
   public boolean fits(FaultTargets targets) {
     return kind != FaultKind.SITE || targets.sites().size() > 1;
   }
@@ -58,8 +62,8 @@ public record RandomFaultGenerator(
   private static List<RandomFaultGenerator> createAll() {
     List<RandomFaultGenerator> generators = new ArrayList<>();
     generators.add(recurring("partition", FaultKind.PARTITION, RandomFaultGenerator::partition));
-    addPartitions(generators, "isolate", (nodes, random) -> 1);
-    addPartitions(generators, "halves", (nodes, random) -> Math.max(1, nodes / 2));
+    addPartitions(generators, "isolate", (serverCount, random) -> 1);
+    addPartitions(generators, "halves", (serverCount, random) -> Math.max(1, serverCount / 2));
     addPartitions(generators, "random", RandomFaultGenerator::anySide);
     generators.add(
         recurring(
@@ -89,6 +93,8 @@ public record RandomFaultGenerator(
             "clock",
             FaultKind.CLOCK,
             (targets, node, at, lasts, random) ->
+                // Jumps and drifts are equally likely. The drawn duration serves as the largest
+                // jump.
                 random.below(2) == 0 ? step(at, node, lasts, random) : drift(at, node, random)));
     generators.add(
         recurring(
@@ -104,23 +110,23 @@ public record RandomFaultGenerator(
         new RandomFaultGenerator(
             "clock:offset",
             FaultKind.CLOCK,
-            true,
+            /* fromStart= */ true,
             (targets, node, at, lasts, random) -> step(at, node, lasts, random)));
     generators.add(
         recurring(
             "clog",
             FaultKind.CLOG,
             (targets, node, at, lasts, random) -> {
-              int nodes = targets.servers();
+              int serverCount = targets.servers();
               // The offset picks any node but the sender.
-              int receiver = (node + 1 + random.below(Math.max(1, nodes - 1))) % nodes;
+              int receiver = (node + 1 + random.below(Math.max(1, serverCount - 1))) % serverCount;
               return new Fault.Congestion(at, lasts, node, receiver);
             }));
     return List.copyOf(generators);
   }
 
   private static RandomFaultGenerator recurring(String name, FaultKind kind, Drawing drawing) {
-    return new RandomFaultGenerator(name, kind, false, drawing);
+    return new RandomFaultGenerator(name, kind, /* fromStart= */ false, drawing);
   }
 
   private static void addPartitions(List<RandomFaultGenerator> generators, String name, Side side) {
@@ -147,20 +153,21 @@ public record RandomFaultGenerator(
 
   private static Fault partition(
       FaultTargets targets, int node, long at, long lasts, SplitMix64 random) {
-    int nodes = targets.servers();
+    int serverCount = targets.servers();
+    // One node, half of the nodes, and any number of them are equally likely.
     int sideSize =
         switch (random.below(3)) {
           case 0 -> 1;
-          case 1 -> Math.max(1, nodes / 2);
-          default -> anySide(nodes, random);
+          case 1 -> Math.max(1, serverCount / 2);
+          default -> anySide(serverCount, random);
         };
     // Two of three partitions block both directions.
     Direction direction = random.below(3) > 0 ? Direction.BOTH : Directions.ONE_WAY.draw(random);
-    return new Fault.Partition(at, lasts, randomNodes(sideSize, nodes, random), direction);
+    return new Fault.Partition(at, lasts, randomNodes(sideSize, serverCount, random), direction);
   }
 
-  private static int anySide(int nodes, SplitMix64 random) {
-    return 1 + random.below(Math.max(1, nodes - 1));
+  private static int anySide(int serverCount, SplitMix64 random) {
+    return 1 + random.below(Math.max(1, serverCount - 1));
   }
 
   private static Fault site(
@@ -170,16 +177,17 @@ public record RandomFaultGenerator(
   }
 
   private static Fault step(long at, int node, long maxStep, SplitMix64 random) {
-    return new Fault.Clock(at, node, random.between(-maxStep, maxStep), 0);
+    return new Fault.Clock(at, node, random.between(-maxStep, maxStep), /* drift= */ 0);
   }
 
   private static Fault drift(long at, int node, SplitMix64 random) {
-    return new Fault.Clock(at, node, 0, (int) random.between(-DRIFT_PPM_MAX, DRIFT_PPM_MAX));
+    return new Fault.Clock(
+        at, node, /* step= */ 0, (int) random.between(-DRIFT_PPM_MAX, DRIFT_PPM_MAX));
   }
 
-  private static List<Integer> randomNodes(int count, int nodes, SplitMix64 random) {
-    int[] shuffled = new int[nodes];
-    for (int i = 0; i < nodes; i++) {
+  private static List<Integer> randomNodes(int count, int serverCount, SplitMix64 random) {
+    int[] shuffled = new int[serverCount];
+    for (int i = 0; i < serverCount; i++) {
       shuffled[i] = i;
     }
     random.shuffle(shuffled);
@@ -188,7 +196,7 @@ public record RandomFaultGenerator(
       chosen.add(shuffled[i]);
     }
     // All nodes form a ring, whose random order matters; a side of a partition is only a set.
-    return count == nodes ? chosen : chosen.stream().sorted().toList();
+    return count == serverCount ? chosen : chosen.stream().sorted().toList();
   }
 
   /** Which way a cut can be asked to go. */

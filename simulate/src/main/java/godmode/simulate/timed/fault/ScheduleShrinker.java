@@ -49,6 +49,8 @@ public final class ScheduleShrinker {
     int chunkCount = 2;
     while (current.size() > 1 && runs < runsMax) {
       List<Fault> smaller = smallerFailingSubset(current, Math.min(chunkCount, current.size()));
+      // After a success the chunks keep about their size. Otherwise they are halved, until each is
+      // a single fault.
       if (smaller.size() < current.size()) {
         chunkCount = Math.max(2, Math.min(chunkCount, current.size()) - 1);
         current = smaller;
@@ -67,6 +69,7 @@ public final class ScheduleShrinker {
       int from = faults.size() * chunk / chunkCount;
       int to = faults.size() * (chunk + 1) / chunkCount;
       List<Fault> chunkFaults = faults.subList(from, to);
+      // A single chunk is tried alone only when it is a half of the faults.
       if (chunkCount == 2 && failsWithinBudget(chunkFaults)) {
         return List.copyOf(chunkFaults);
       }
@@ -95,6 +98,7 @@ public final class ScheduleShrinker {
     if (remainingCount == 0) {
       return failsWithinBudget(selected) ? Optional.of(selected) : Optional.empty();
     }
+    // The loop stops where too few faults remain to complete the selection.
     for (int i = from; i + remainingCount <= faults.size() && runs < runsMax; i++) {
       List<Fault> extended = new ArrayList<>(selected);
       extended.add(faults.get(i));

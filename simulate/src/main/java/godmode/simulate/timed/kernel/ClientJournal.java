@@ -61,7 +61,7 @@ public final class ClientJournal {
     return edges[i];
   }
 
-  /** What is read or written. */
+  /** The number of the register that entry {@code i} reads or writes. */
   public int item(int i) {
     return items[i];
   }

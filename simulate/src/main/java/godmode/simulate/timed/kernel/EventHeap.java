@@ -7,7 +7,11 @@ import java.util.Arrays;
  * arrays, so that events allocate nothing.
  */
 public final class EventHeap {
-  /** The exclusive upper bound of an event's slot. */
+
+  /**
+   * The exclusive upper bound of an event's slot, which is the index at which the caller stores the
+   * event's details.
+   */
   public static final int SLOTS_MAX = 1 << 24;
 
   private static final int SLOT_BITS = 24;
@@ -21,6 +25,8 @@ public final class EventHeap {
   private long[] tags = new long[64];
 
   private int size;
+
+  /** The sequence number of the next event. */
   private long sequence;
 
   /** How many events wait. */
