@@ -30,9 +30,11 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
     if (isAccepted(store) || isReplaced(store, design)) {
       return Optional.empty();
     }
-    Fact<Integer> factor = store.fact(Attributes.REPLICATION_FACTOR);
+    Fact<Integer> replicationFactor = store.fact(Attributes.REPLICATION_FACTOR);
+    // Only a factor that a file or a person states counts, not the default of the product.
     boolean hasOneReplica =
-        ActorNames.isWritten(factor) && factor.value().filter(n -> n == 1).isPresent();
+        ActorNames.isWritten(replicationFactor)
+            && replicationFactor.value().filter(n -> n == 1).isPresent();
     return store
         .fact(Attributes.MEMBERS)
         .value()
@@ -53,6 +55,7 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
 
   /** Whether it is a copy of another store, or a copy of it takes its place. */
   private static boolean isReplaced(Cluster store, Design design) {
+    // Redis Sentinels or an operator can promote a separately deployed replica.
     boolean canPromoteReplica =
         store.fact(Attributes.SENTINELS).value().filter(n -> n > 0).isPresent()
             || store
@@ -60,6 +63,8 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
                 .value()
                 .filter(FailoverMode.MANUAL::equals)
                 .isPresent();
+    // The first operand finds the store that this one replicates, the last a store that replicates
+    // this one.
     return PrimaryReplicaPairs.primaryOf(store, design).isPresent()
         || (canPromoteReplica && PrimaryReplicaPairs.copyOf(store, design).isPresent());
   }
@@ -75,12 +80,14 @@ public final class SingleCopyCounterexample implements CounterexampleScenario {
             .flatMap(technology -> technology.consensus())
             .filter(consensus -> consensus.protocol() == ConsensusProtocol.MANAGED)
             .isPresent();
+    // The design record accepts one replica through its answer about network partitions.
     boolean isDeclaredSingleCopy =
         store
             .fact(Attributes.PARTITION)
             .value()
             .filter(PartitionChoice.SINGLE_COPY::equals)
             .isPresent();
+    // Data that is allowed to be stale has its source elsewhere.
     boolean canBeRefilled =
         store.type() == ComponentType.CACHE
             && store.fact(Attributes.READS).value().filter(r -> !r.equals("latest")).isPresent();

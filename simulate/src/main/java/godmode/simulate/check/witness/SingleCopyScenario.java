@@ -13,14 +13,18 @@ import java.util.Optional;
 
 /** The scenario of a replicated item with one member down. */
 final class SingleCopyScenario {
+
+  /** Larger clusters are not searched for a counterexample. */
   private static final int MEMBERS_MAX = 16;
 
   private SingleCopyScenario() {}
 
   /**
-   * The scenario.
+   * Returns the scenario; empty if the numbers are inconsistent or too large.
    *
    * @param item what is asked for: {@code an item of orders-db}
+   * @param members the number of members of the cluster
+   * @param copies how many of them hold the item
    */
   static Optional<Scenario<?, ?>> scenario(
       String item, Cluster cluster, int members, int copies, Design design) {
@@ -40,6 +44,13 @@ final class SingleCopyScenario {
                 ActorNames.clients(design, cluster).get(0))));
   }
 
+  /**
+   * Puts the steps of the model into words.
+   *
+   * @param item what is asked for: {@code an item of orders-db}
+   * @param nodes the names of the members, by their index in the model
+   * @param client the name of the service that sends the request
+   */
   private record Story(ReplicatedItem model, String item, List<String> nodes, String client)
       implements ScenarioNarrator<State, Action> {
     @Override
@@ -56,6 +67,10 @@ final class SingleCopyScenario {
           "1 member is down while the request waits");
     }
 
+    /**
+     * Describes one step; {@code fault} marks an injected fault. A step has an actor, an action, a
+     * receiver and a state change, of which the last two may be empty.
+     */
     @Override
     public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
       return switch (action.act()) {
@@ -69,7 +84,7 @@ final class SingleCopyScenario {
     }
 
     @Override
-    public String ending(State last, boolean stuck) {
+    public String ending(State last, boolean isDeadlock) {
       return ActorNames.first(client)
           + " waits until "
           + ActorNames.set(nodes, last.down())

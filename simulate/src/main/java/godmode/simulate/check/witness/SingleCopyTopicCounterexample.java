@@ -23,8 +23,9 @@ public final class SingleCopyTopicCounterexample implements CounterexampleScenar
     if (!(subject instanceof MessageChannel topic)) {
       return Optional.empty();
     }
-    Fact<Integer> copies = topic.fact(Attributes.REPLICATION_FACTOR);
-    Optional<Integer> brokers = topic.broker().fact(Attributes.MEMBERS).value();
+    Fact<Integer> replicationFactor = topic.fact(Attributes.REPLICATION_FACTOR);
+    Optional<Integer> brokerCount = topic.broker().fact(Attributes.MEMBERS).value();
+    // The design record accepts one replica through its answer about network partitions.
     boolean isDeclaredSingleCopy =
         topic
             .broker()
@@ -32,17 +33,18 @@ public final class SingleCopyTopicCounterexample implements CounterexampleScenar
             .value()
             .filter(PartitionChoice.SINGLE_COPY::equals)
             .isPresent();
-    // With only one broker, the finding is about the cluster and not about the topic.
-    if (!ActorNames.isWritten(copies)
+    // The factor must be stated by a file or a person, not be the default of the product. With only
+    // one broker, the finding is about the cluster and not about the topic.
+    if (!ActorNames.isWritten(replicationFactor)
         || isDeclaredSingleCopy
-        || brokers.filter(n -> n > 1).isEmpty()) {
+        || brokerCount.filter(n -> n > 1).isEmpty()) {
       return Optional.empty();
     }
     return SingleCopyScenario.scenario(
         "a partition of topic " + topic.id(),
         topic.broker(),
-        brokers.get(),
-        copies.value().orElseThrow(),
+        brokerCount.get(),
+        replicationFactor.value().orElseThrow(),
         design);
   }
 }

@@ -26,7 +26,7 @@ final class StaleHolderScenarios {
   private record Fence(boolean tokens, boolean checked) {}
 
   /**
-   * The scenario of a guard.
+   * Returns the scenario of a guard, which is a lock or a leader election.
    *
    * @param leaseKind {@code lock} or {@code leadership}
    * @param slowClocks how many holders may have a slow clock
@@ -51,20 +51,22 @@ final class StaleHolderScenarios {
     Optional<String> token = guard.fact(Attributes.FENCING_TOKEN).value();
     Optional<String> checkedBy = guard.fact(Attributes.FENCING_CHECKED_BY).value();
     if (token.filter(PlaceholderAnswers::isPlaceholder).isPresent()) {
-      return Optional.of(new Fence(false, false));
+      return Optional.of(new Fence(/* tokens= */ false, /* checked= */ false));
     }
     if (checkedBy.filter(PlaceholderAnswers::isPlaceholder).isPresent()) {
-      return Optional.of(new Fence(true, false));
+      return Optional.of(new Fence(/* tokens= */ true, /* checked= */ false));
     }
+    // Without an answer, the lock product decides the case if it cannot supply a token.
     if (guard.fact(Attributes.FENCING_TOKEN) instanceof Fact.Unknown
         && guard.technology().filter(StaleHolderScenarios::providesNoTokens).isPresent()) {
-      return Optional.of(new Fence(false, false));
+      return Optional.of(new Fence(/* tokens= */ false, /* checked= */ false));
     }
     return token.isPresent() && checkedBy.isPresent()
-        ? Optional.of(new Fence(true, true))
+        ? Optional.of(new Fence(/* tokens= */ true, /* checked= */ true))
         : Optional.empty();
   }
 
+  /** Whether the product has no token, or one that a store outside the product cannot compare. */
   private static boolean providesNoTokens(Technology mechanism) {
     return mechanism
         .fencing()
@@ -74,9 +76,15 @@ final class StaleHolderScenarios {
         .isPresent();
   }
 
+  /**
+   * Puts the steps of the model into words.
+   *
+   * @param what the kind of lease: {@code lock} or {@code leadership}
+   */
   private record Story(Lease model, MutualExclusionGuard guard, String what)
       implements ScenarioNarrator<State, Action> {
     private List<String> holders() {
+      // The owner is the service that uses the guard; it is empty if that is not known.
       return ActorNames.counted(
           guard.owner().isEmpty() ? "holder" : guard.owner(), model.holders());
     }
@@ -89,6 +97,7 @@ final class StaleHolderScenarios {
       return guard
           .fact(Attributes.FENCING_CHECKED_BY)
           .value()
+          // A placeholder is an answer such as "nothing", which names no store.
           .filter(name -> !PlaceholderAnswers.isPlaceholder(name))
           .orElse("the protected store");
     }
@@ -115,16 +124,17 @@ final class StaleHolderScenarios {
     @Override
     public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
       String holder = holders().get(action.who());
-      int grant = after.all().get(action.who()).grant();
+      // Grants are numbered in order, and the number serves as the fencing token.
+      int grantNumber = after.all().get(action.who()).grant();
       boolean wasPaused = before.all().get(action.who()).phase() == Lease.Phase.PAUSED;
-      String token = model.tokens() ? " with token " + grant : "";
+      String token = model.tokens() ? " with token " + grantNumber : "";
       return switch (action.act()) {
         case GRANT ->
             step(
                 service(),
                 "grants the " + what + " " + guard.id() + " to " + holder,
                 holder,
-                "grant " + grant + ": " + holder,
+                "grant " + grantNumber + ": " + holder,
                 fault);
         case CHECK ->
             step(
@@ -147,7 +157,7 @@ final class StaleHolderScenarios {
                     + store()
                     + " accepts it",
                 store(),
-                "last write: grant " + grant,
+                "last write: grant " + grantNumber,
                 fault);
         case REFUSE ->
             step(holder, "writes" + token + "; the store rejects it", store(), "", fault);
@@ -155,13 +165,17 @@ final class StaleHolderScenarios {
       };
     }
 
+    /**
+     * Returns a step; the receiver {@code target} and the state {@code change} may be empty, and
+     * {@code fault} marks an injected fault.
+     */
     private static Counterexample.Step step(
         String actor, String action, String target, String change, boolean fault) {
       return new Counterexample.Step(actor, action, target, change, fault);
     }
 
     @Override
-    public String ending(State last, boolean stuck) {
+    public String ending(State last, boolean isDeadlock) {
       return "A write by the stale holder has overwritten one by its successor, and "
           + store()
           + (model.tokens()

@@ -70,20 +70,23 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
    */
   private static Optional<Scenario<?, ?>> kafkaScenario(
       DependencyLink link, Cluster target, int members, boolean waitsForLeaderOnly) {
-    Fact<Integer> factor = target.fact(Attributes.REPLICATION_FACTOR);
-    boolean isFactorWritten = ActorNames.isWritten(factor);
-    int copies = isFactorWritten ? factor.value().orElse(0) : Math.min(members, COPIES_ASSUMED);
+    Fact<Integer> replicationFactor = target.fact(Attributes.REPLICATION_FACTOR);
+    // Only a factor that a file or a person states counts, not the default of the product.
+    boolean isFactorWritten = ActorNames.isWritten(replicationFactor);
+    int copies =
+        isFactorWritten ? replicationFactor.value().orElse(0) : Math.min(members, COPIES_ASSUMED);
     // A record with one replica has no broker to fail over to.
     if (copies < 1 || copies > Math.min(members, COPIES_MAX) || (copies == 1 && members > 1)) {
       return Optional.empty();
     }
+    // Kafka's default of 1 replaces a setting that is absent or that the replicas could never meet.
     int minInSync =
         target.fact(Attributes.MIN_INSYNC_REPLICAS).value().filter(n -> n <= copies).orElse(1);
     KafkaPartition model =
         new KafkaPartition(
             copies,
             minInSync,
-            !waitsForLeaderOnly,
+            /* acksAll= */ !waitsForLeaderOnly,
             /* unclean= */ false,
             /* records= */ 1,
             /* lags= */ true,
@@ -115,7 +118,8 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
     int arbiters = target.fact(Attributes.ARBITERS).value().orElse(0);
     int dataMembers = members - arbiters;
     int majority = Majority.of(members);
-    // Without a majority besides the primary, there is no failover.
+    // A failover needs a second member with data, and a majority besides the primary. A majority
+    // write needs that many members with data.
     if (dataMembers < 2
         || dataMembers > COPIES_MAX
         || members - 1 < majority
@@ -126,6 +130,7 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
         ReplicatedWriteScenario.scenario(
             new PrimaryBackup(
                 dataMembers - 1,
+                // The primary itself counts toward the majority that a write waits for.
                 waitsForPrimaryOnly ? 0 : majority - 1,
                 majority,
                 arbiters,
@@ -133,7 +138,7 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
                 /* failover= */ true),
             target,
             link.source(),
-            ""));
+            /* waitReason= */ ""));
   }
 
   private static Scenario<?, ?> unanswered(String client, String store) {
@@ -148,7 +153,7 @@ public final class UnacknowledgedWritesCounterexample implements CounterexampleS
                 "1 write",
                 "the connection breaks once during the write"),
             (before, act, after) -> describe(act, client, store),
-            (last, stuck) ->
+            (last, isDeadlock) ->
                 client
                     + " continues and never learns that "
                     + store

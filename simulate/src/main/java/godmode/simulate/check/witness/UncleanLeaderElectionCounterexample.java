@@ -14,6 +14,8 @@ import java.util.Optional;
 /** An out-of-sync replica becomes leader, and a record that the others had is lost. */
 @AutoService(CounterexampleScenario.class)
 public final class UncleanLeaderElectionCounterexample implements CounterexampleScenario {
+
+  /** The most replicas that the model supports. */
   private static final int COPIES_MAX = 7;
 
   @Override
@@ -26,8 +28,9 @@ public final class UncleanLeaderElectionCounterexample implements Counterexample
     if (!(subject instanceof Cluster broker) || !broker.runs("kafka")) {
       return Optional.empty();
     }
-    Optional<Boolean> unclean = broker.fact(Attributes.UNCLEAN_LEADER_ELECTION).value();
-    if (unclean.isEmpty()) {
+    Optional<Boolean> allowsUncleanElection =
+        broker.fact(Attributes.UNCLEAN_LEADER_ELECTION).value();
+    if (allowsUncleanElection.isEmpty()) {
       return Optional.empty();
     }
     List<String> assumptions = new ArrayList<>();
@@ -41,9 +44,10 @@ public final class UncleanLeaderElectionCounterexample implements Counterexample
             .value()
             .orElseGet(
                 () -> assume(assumptions, 1, "min.insync.replicas is assumed, not configured"));
+    // If min.insync.replicas equals the replication factor, every replica has each acknowledged
+    // record, so no election loses one.
     if (copies > COPIES_MAX || minInSync < 1 || minInSync >= copies) {
-      return Optional
-          .empty(); // what acks=all acknowledges is on every copy, and no election loses it
+      return Optional.empty();
     }
     return new KafkaPartitionModels.Partition(broker.id(), broker, copies, minInSync)
         .scenario(
@@ -54,7 +58,7 @@ public final class UncleanLeaderElectionCounterexample implements Counterexample
                 copies,
                 minInSync,
                 /* acksAll= */ true,
-                unclean.get(),
+                allowsUncleanElection.get(),
                 /* records= */ 1,
                 /* lags= */ true,
                 /* stops= */ copies - 1,
@@ -63,8 +67,8 @@ public final class UncleanLeaderElectionCounterexample implements Counterexample
   }
 
   /** Records an assumption for the counterexample's bounds, and returns the assumed value. */
-  private static int assume(List<String> assumed, int value, String assumption) {
-    assumed.add(assumption);
+  private static int assume(List<String> assumptions, int value, String assumption) {
+    assumptions.add(assumption);
     return value;
   }
 }

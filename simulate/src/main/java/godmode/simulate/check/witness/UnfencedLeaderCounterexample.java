@@ -24,6 +24,7 @@ public final class UnfencedLeaderCounterexample implements CounterexampleScenari
         || leader.kind() != MutualExclusionKind.LEADER) {
       return Optional.empty();
     }
+    // If two leaders at once only waste work, a write by the stale one does no harm.
     boolean wastesOnlyWork =
         leader.fact(Attributes.PURPOSE).value().filter(LockPurpose.EFFICIENCY::equals).isPresent();
     return wastesOnlyWork

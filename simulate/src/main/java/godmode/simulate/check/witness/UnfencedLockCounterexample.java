@@ -26,6 +26,7 @@ public final class UnfencedLockCounterexample implements CounterexampleScenario 
     }
     return lock.fact(Attributes.PURPOSE)
         .value()
+        // A lock for efficiency only saves work, so a write by a stale holder does no harm.
         .filter(purpose -> purpose != LockPurpose.EFFICIENCY)
         .flatMap(purpose -> StaleHolderScenarios.scenario(lock, "lock", /* slowClocks= */ 0));
   }

@@ -18,6 +18,8 @@ import java.util.Optional;
  */
 @AutoService(CounterexampleScenario.class)
 public final class UnguardedFailoverCounterexample implements CounterexampleScenario {
+
+  /** Larger clusters are not searched for a counterexample. */
   private static final int MEMBERS_MAX = 9;
 
   @Override
@@ -35,6 +37,7 @@ public final class UnguardedFailoverCounterexample implements CounterexampleScen
             .technology()
             .flatMap(technology -> technology.consensus())
             .map(consensus -> consensus.protocol());
+    // Two primaries need at least two members.
     Optional<Integer> members =
         cluster.fact(Attributes.MEMBERS).value().filter(n -> n >= 2 && n <= MEMBERS_MAX);
     if (protocol.isEmpty() || members.isEmpty()) {
@@ -42,6 +45,7 @@ public final class UnguardedFailoverCounterexample implements CounterexampleScen
     }
     int memberCount = members.get();
     return switch (protocol.get()) {
+      // With these protocols, both a write and a promotion need a majority.
       case RAFT, ZAB, PAXOS, VIRTUAL_SYNCHRONY, MAJORITY_VOTING ->
           Optional.of(
               FailoverScenario.scenario(
@@ -55,6 +59,7 @@ public final class UnguardedFailoverCounterexample implements CounterexampleScen
                   design,
                   Majority.of(memberCount) + " of them promote another"));
       case PRIMARY_BACKUP -> primaryBackupScenario(cluster, design, memberCount);
+      // Here the members do not promote a primary themselves, so the model does not apply.
       case MANAGED, DELEGATED, GOSSIP, NONE -> Optional.empty();
     };
   }
@@ -78,7 +83,7 @@ public final class UnguardedFailoverCounterexample implements CounterexampleScen
                         /* copies= */ 0,
                         /* votes= */ 1,
                         /* yields= */ false,
-                        failover == FailoverMode.AUTOMATIC),
+                        /* failover= */ failover == FailoverMode.AUTOMATIC),
                     cluster,
                     design,
                     "failover is " + failover));

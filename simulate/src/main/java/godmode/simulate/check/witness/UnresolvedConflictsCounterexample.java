@@ -60,15 +60,18 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
     return switch (strategy) {
       case NONE, CANNOT_HAPPEN -> Resolution.UNSAID;
       case LAST_WRITER_WINS -> Resolution.LATER_WINS;
+      // These strategies lose no change, which the model represents as a merge.
       case MERGE, VERSION_VECTORS, CRDT, HOME_REGION -> Resolution.MERGE;
     };
   }
 
+  /** Puts the steps of the model into words; a side of the partition is 0 or 1. */
   private record Story(
       ConflictingWrites model, Cluster store, Design design, ConflictStrategy strategy)
       implements ScenarioNarrator<State, Action> {
     @Override
     public String claim() {
+      // Last-writer-wins drops a change on purpose, so it promises only equal replicas.
       return "When a partition heals, the replicas of "
           + store.id()
           + " are equal"
@@ -140,13 +143,19 @@ public final class UnresolvedConflictsCounterexample implements CounterexampleSc
       };
     }
 
+    /**
+     * Returns a step; the receiver {@code target} and the state {@code change} may be empty, and
+     * {@code fault} marks an injected fault.
+     */
     private static Counterexample.Step step(
         String actor, String action, String target, String change, boolean fault) {
       return new Counterexample.Step(actor, action, target, change, fault);
     }
 
     @Override
-    public String ending(State last, boolean stuck) {
+    public String ending(State last, boolean isDeadlock) {
+      // These are the values of the two replicas. If they are equal, the violation is a lost
+      // change.
       return last.first() == last.second()
           ? "One acknowledged change is lost."
           : "The replicas stay different, so the result of a read depends on the replica that"

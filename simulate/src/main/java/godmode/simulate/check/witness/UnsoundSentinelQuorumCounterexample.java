@@ -18,6 +18,8 @@ import java.util.Optional;
 /** A failover that cannot start, or that starts although the primary is healthy. */
 @AutoService(CounterexampleScenario.class)
 public final class UnsoundSentinelQuorumCounterexample implements CounterexampleScenario {
+
+  /** More Sentinels are not searched for a counterexample. */
   private static final int SENTINELS_MAX = 7;
 
   @Override
@@ -84,6 +86,7 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
 
     @Override
     public Counterexample.Step describe(State before, Action action, State after, boolean fault) {
+      // The index is negative for an action that concerns no Sentinel.
       String sentinel = action.sentinel() < 0 ? "" : names().get(action.sentinel());
       return switch (action.act()) {
         case SEND -> step(client, "sends a write", primary(), "", fault);
@@ -132,14 +135,19 @@ public final class UnsoundSentinelQuorumCounterexample implements Counterexample
       return Integer.bitCount(state.authorised()) + " of " + needed + " authorize it";
     }
 
+    /**
+     * Returns a step; the receiver {@code target} and the state {@code change} may be empty, and
+     * {@code fault} marks an injected fault.
+     */
     private static Counterexample.Step step(
         String actor, String action, String target, String change, boolean fault) {
       return new Counterexample.Step(actor, action, target, change, fault);
     }
 
     @Override
-    public String ending(State last, boolean stuck) {
-      if (!stuck) {
+    public String ending(State last, boolean isDeadlock) {
+      // The model has two violations: a lost write, and a client that waits forever.
+      if (!isDeadlock) {
         return "The acknowledged write of " + client + " is lost, although no node has failed.";
       }
       return ActorNames.first(client)

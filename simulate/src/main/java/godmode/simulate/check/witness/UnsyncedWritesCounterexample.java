@@ -31,7 +31,8 @@ public final class UnsyncedWritesCounterexample implements CounterexampleScenari
     return store
         .fact(Attributes.FLUSH)
         .value()
-        // A periodic flush loses a short time by design, which matters only if the RPO is zero.
+        // A flush each second loses a short time by design, which matters only if the RPO is zero.
+        // The other two policies are checked whatever the RPO is.
         .filter(
             flushPolicy ->
                 flushPolicy == FlushPolicy.EACH_WRITE
@@ -51,7 +52,7 @@ public final class UnsyncedWritesCounterexample implements CounterexampleScenari
             "What " + store.id() + " acknowledged is there after a power failure.",
             List.of("fsync: " + flushPolicy, "1 write", "the power fails once"),
             (before, act, after) -> describe(act, store.id(), client),
-            (last, stuck) ->
+            (last, isDeadlock) ->
                 "The acknowledged write of " + client + " was only in memory and is lost."));
   }
 

@@ -23,7 +23,8 @@ public final class ZoneQuorumLossCounterexample implements CounterexampleScenari
       return Optional.empty();
     }
     StoreAnalysis store = FailureModel.of(design, cluster);
+    // The worst placement puts as many voters into each zone as the files allow.
     return FailureDomains.places(store, store.voterGroup().inOneZone())
-        .map(places -> FailureDomains.scenario(cluster, "zone", places));
+        .map(votersPerZone -> FailureDomains.scenario(cluster, "zone", votersPerZone));
   }
 }

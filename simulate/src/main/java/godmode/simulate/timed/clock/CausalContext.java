@@ -34,6 +34,7 @@ public record CausalContext(VersionVector contiguous, SortedSet<Dot> beyond) {
         if (dot.number() == contiguousCount + 1) {
           counts.put(dot.replica(), dot.number());
         }
+        // A dot that the vector now covers, whether just added or a duplicate, need not be kept.
         if (dot.number() <= contiguousCount + 1) {
           iterator.remove();
         }

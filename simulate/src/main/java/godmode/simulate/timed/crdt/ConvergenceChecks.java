@@ -29,22 +29,23 @@ final class ConvergenceChecks {
 
   /** The set holds exactly the added elements, except those that a removal has seen. */
   static Optional<String> holds(
-      Set<Integer> elements, List<Update> updates, Predicate<Turn> isAddition) {
+      Set<Integer> finalElements, List<Update> updates, Predicate<Turn> isAddition) {
     Set<Integer> expected = new TreeSet<>();
-    for (Update change : updates) {
-      if (isAddition.test(change.turn())) {
-        expected.add(change.turn().number());
+    for (Update update : updates) {
+      if (isAddition.test(update.turn())) {
+        expected.add(update.turn().number());
       }
     }
-    for (Update change : updates) {
+    for (Update update : updates) {
       // A replica removes the element that it added in the round before.
-      if (!isAddition.test(change.turn()) && change.seen().contains(change.turn().before())) {
-        expected.remove(change.turn().before());
+      if (!isAddition.test(update.turn()) && update.seen().contains(update.turn().before())) {
+        expected.remove(update.turn().before());
       }
     }
-    Set<Integer> resurrected = new TreeSet<>(elements);
+    Set<Integer> resurrected = new TreeSet<>(finalElements);
     resurrected.removeAll(expected);
-    expected.removeAll(elements);
+    // From here on, "expected" holds only the missing elements.
+    expected.removeAll(finalElements);
     if (resurrected.isEmpty() && expected.isEmpty()) {
       return Optional.empty();
     }
@@ -61,13 +62,14 @@ final class ConvergenceChecks {
 
   /** Each value that is shown was written by a change that no other write has seen. */
   static Optional<String> unseen(
-      Set<Integer> shown, List<Update> updates, Predicate<Turn> isWrite) {
-    for (Update later : updates) {
-      for (int value : new TreeSet<>(shown)) {
-        if (isWrite.test(later.turn()) && later.seen().contains(value)) {
+      Set<Integer> finalValues, List<Update> updates, Predicate<Turn> isWrite) {
+    for (Update laterUpdate : updates) {
+      for (int value : new TreeSet<>(finalValues)) {
+        // An update's seen set holds the numbers of the updates that its replica knew.
+        if (isWrite.test(laterUpdate.turn()) && laterUpdate.seen().contains(value)) {
           return Optional.of(
               "write %d is shown, although write %d of %s knew it and came after it"
-                  .formatted(value, later.turn().number(), later.turn().name()));
+                  .formatted(value, laterUpdate.turn().number(), laterUpdate.turn().name()));
         }
       }
     }
@@ -76,24 +78,27 @@ final class ConvergenceChecks {
 
   /** A key is there exactly if it was written by a change that no removal of it has seen. */
   static Optional<String> keys(
-      Set<Integer> shown, List<Update> updates, int keyCount, Predicate<Turn> isWrite) {
-    Set<Integer> removed = new HashSet<>();
+      Set<Integer> finalKeys, List<Update> updates, int keyCount, Predicate<Turn> isWrite) {
+    Set<Integer> removedWriteNumbers = new HashSet<>();
     for (Update removal : updates) {
       if (!isWrite.test(removal.turn())) {
-        // An update's key is its number modulo the number of keys.
+        // A removal targets the key that its replica wrote in the round before, and the key of a
+        // write is its number modulo the number of keys.
         int key = removal.turn().before() % keyCount;
-        removal.seen().stream().filter(number -> number % keyCount == key).forEach(removed::add);
+        removal.seen().stream()
+            .filter(number -> number % keyCount == key)
+            .forEach(removedWriteNumbers::add);
       }
     }
     Set<Integer> expected =
         updates.stream()
             .map(Update::turn)
-            .filter(turn -> isWrite.test(turn) && !removed.contains(turn.number()))
+            .filter(turn -> isWrite.test(turn) && !removedWriteNumbers.contains(turn.number()))
             .map(turn -> turn.number() % keyCount)
             .collect(Collectors.toCollection(TreeSet::new));
-    return shown.equals(expected)
+    return finalKeys.equals(expected)
         ? Optional.empty()
-        : Optional.of("the keys are %s, and %s were left".formatted(shown, expected));
+        : Optional.of("the keys are %s, and %s were left".formatted(finalKeys, expected));
   }
 
   /**
@@ -101,24 +106,26 @@ final class ConvergenceChecks {
    * missing.
    */
   static Optional<String> typed(
-      List<Integer> shown, List<Update> updates, Predicate<Turn> isInsertion) {
+      List<Integer> finalLetters, List<Update> updates, Predicate<Turn> isInsertion) {
     Map<Integer, Update> insertionsByNumber = new HashMap<>();
     updates.stream()
         .filter(change -> isInsertion.test(change.turn()))
         .forEach(change -> insertionsByNumber.put(change.turn().number(), change));
     int removals = updates.size() - insertionsByNumber.size();
-    if (shown.size() < insertionsByNumber.size() - removals) {
+    // Each removal deletes at most one letter.
+    if (finalLetters.size() < insertionsByNumber.size() - removals) {
       return Optional.of(
           "%d letters are left of %d, and %d were removed at most"
-              .formatted(shown.size(), insertionsByNumber.size(), removals));
+              .formatted(finalLetters.size(), insertionsByNumber.size(), removals));
     }
     Map<Integer, Update> lastLetterByReplica = new HashMap<>();
-    for (int number : shown) {
+    for (int number : finalLetters) {
       Update letter = insertionsByNumber.get(number);
       if (letter == null) {
         return Optional.of("letter %d stands there, and nobody typed it".formatted(number));
       }
       Update previousLetter = lastLetterByReplica.get(letter.turn().replica());
+      // The letter is either a duplicate, or stands after one that its writer typed later.
       if (previousLetter != null
           && (previousLetter.turn().number() == number || previousLetter.seen().contains(number))) {
         return Optional.of(

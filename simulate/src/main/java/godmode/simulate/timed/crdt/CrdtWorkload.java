@@ -16,6 +16,7 @@ public interface CrdtWorkload<C> {
    * A replica's change in a round; in each round every replica makes one.
    *
    * @param replica the index of the replica, from 0
+   * @param round the number of the round, from 0
    * @param number counts all changes of the run from 0
    * @param name the replica's name; one that has lost its disk takes another
    */

@@ -27,12 +27,21 @@ public final class CrdtWorkloads {
   /** Forgets what was removed. */
   public static final String NO_TOMBSTONES = "no-tombstones";
 
+  /** The number of keys that the workloads of maps write to. */
   private static final int KEYS = 10;
 
   /** How far the clock of the first replica is ahead. */
   private static final long SKEW_TICKS = 1_000;
 
-  /** A workload made of functions, one for each method of {@link CrdtWorkload}. */
+  /**
+   * A workload made of functions, one for each method of {@link CrdtWorkload}.
+   *
+   * @param start the state that every replica begins with
+   * @param changing returns the delta that a replica makes in a turn
+   * @param merging merges two states
+   * @param showing returns what users see of a state
+   * @param judging describes what is wrong with the final state; empty if it is correct
+   */
   private record Simple<C extends Crdt<C>>(
       C start,
       BiFunction<C, Turn, C> changing,
@@ -76,7 +85,7 @@ public final class CrdtWorkloads {
     workloads.put("g-set", growOnlySet());
     workloads.put("2p-set", twoPhaseSet());
     workloads.put("or-set", observedRemoveSet(ObservedRemoveSet::merge));
-    workloads.put("lww-register", lastWriterWinsRegister(false));
+    workloads.put("lww-register", lastWriterWinsRegister(/* usesWallClock= */ false));
     workloads.put("mv-register", multiValueRegister());
     workloads.put("lww-map", lastWriterWinsMap());
     workloads.put("or-map", observedRemoveMap());
@@ -98,7 +107,8 @@ public final class CrdtWorkloads {
                           summed(a.up(), b.up()), summed(a.down(), b.down()))));
       case "or-set" ->
           mutants.put(NO_TOMBSTONES, observedRemoveSet(CrdtWorkloads::unionWithoutRemovals));
-      case "lww-register" -> mutants.put(WALL_CLOCK, lastWriterWinsRegister(true));
+      case "lww-register" ->
+          mutants.put(WALL_CLOCK, lastWriterWinsRegister(/* usesWallClock= */ true));
       default -> {}
     }
     return mutants;
@@ -117,10 +127,10 @@ public final class CrdtWorkloads {
 
   private static <E extends Comparable<E>> ObservedRemoveSet<E> unionWithoutRemovals(
       ObservedRemoveSet<E> a, ObservedRemoveSet<E> b) {
-    SortedMap<Dot, E> held = new TreeMap<>(a.additions().held());
-    held.putAll(b.additions().held());
+    SortedMap<Dot, E> elementsByDot = new TreeMap<>(a.additions().held());
+    elementsByDot.putAll(b.additions().held());
     return new ObservedRemoveSet<>(
-        new DotStore<>(held, a.additions().seen().merge(b.additions().seen())));
+        new DotStore<>(elementsByDot, a.additions().seen().merge(b.additions().seen())));
   }
 
   private static CrdtWorkload<GrowOnlyCounter> growOnlyCounter(
@@ -142,7 +152,8 @@ public final class CrdtWorkloads {
         PositiveNegativeCounter::value,
         (finalState, updates) ->
             ConvergenceChecks.counted(
-                finalState.value(), updates.stream().mapToLong(m -> step(m.turn())).sum()));
+                finalState.value(),
+                updates.stream().mapToLong(update -> step(update.turn())).sum()));
   }
 
   /**
@@ -186,6 +197,7 @@ public final class CrdtWorkloads {
             ConvergenceChecks.holds(finalState.elements(), updates, CrdtWorkloads::isAddition));
   }
 
+  /** Even rounds add an element, and odd rounds remove the one from the round before. */
   private static boolean isAddition(Turn turn) {
     return turn.round() % 2 == 0;
   }
@@ -196,6 +208,7 @@ public final class CrdtWorkloads {
         LastWriterWinsRegister.empty(),
         (copy, turn) -> {
           if (!isWrite(turn)) {
+            // The empty register is the delta that changes nothing.
             return LastWriterWinsRegister.empty();
           }
           return usesWallClock
@@ -205,6 +218,7 @@ public final class CrdtWorkloads {
         LastWriterWinsRegister::merge,
         copy -> copy.value().map(Object::toString).orElse("nothing"),
         (finalState, updates) ->
+            // No write has the number -1, so it stands for an empty register.
             ConvergenceChecks.unseen(
                 Set.of(finalState.value().orElse(-1)), updates, CrdtWorkloads::isWrite));
   }
@@ -217,6 +231,7 @@ public final class CrdtWorkloads {
     return turn.round() % 3 == turn.replica() % 3;
   }
 
+  /** Returns what the replica's clock shows; that of the first replica is ahead. */
   private static long clockTime(Turn turn) {
     return turn.number() + (turn.replica() == 0 ? SKEW_TICKS : 0);
   }
@@ -276,6 +291,7 @@ public final class CrdtWorkloads {
             ConvergenceChecks.typed(finalState.elements(), updates, CrdtWorkloads::isInsertion));
   }
 
+  /** Two of three rounds insert a letter, and the third removes one. */
   private static boolean isInsertion(Turn turn) {
     return turn.round() % 3 != 2;
   }

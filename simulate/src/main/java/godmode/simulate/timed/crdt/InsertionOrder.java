@@ -18,8 +18,13 @@ import org.jspecify.annotations.Nullable;
  * arrived waits for it. A <em>row</em> is one insertion, and its dot is its id.
  */
 final class InsertionOrder<E> {
+
+  /** The insertions that have been placed, in the order of the sequence. */
   private SequenceBlocks<E> rows;
+
+  /** The insertions whose left neighbor has not arrived, by id. */
   private final SortedMap<Dot, Insertion<E>> waiting;
+
   private SequenceBlocks.@Nullable Place lastFoundPlace;
 
   InsertionOrder(SequenceBlocks<E> rows, SortedMap<Dot, Insertion<E>> waiting) {
@@ -77,6 +82,8 @@ final class InsertionOrder<E> {
     if (waiting.containsKey(row.dot())) {
       waiting.merge(row.dot(), row, Insertion::merge);
     } else if (row.isRemoved()) {
+      // A placed insertion can only change by being removed. It has no place if its tombstone was
+      // dropped.
       Optional<SequenceBlocks.Place> place = find(row.dot());
       if (place.isPresent() && !rows.get(place.get()).isRemoved()) {
         rows = rows.set(place.get(), row);
@@ -98,6 +105,7 @@ final class InsertionOrder<E> {
       stack.push(row);
       while (!stack.isEmpty()) {
         Insertion<E> candidate = stack.pop();
+        // A candidate may have been placed already, as the follower of an earlier one.
         if (waiting.containsKey(candidate.dot()) && tryPlace(candidate)) {
           waiting.remove(candidate.dot());
           followersByDot.getOrDefault(candidate.dot(), List.of()).forEach(stack::push);
@@ -106,6 +114,7 @@ final class InsertionOrder<E> {
     }
   }
 
+  /** Places an insertion; returns false if its left neighbor has not been placed yet. */
   private boolean tryPlace(Insertion<E> row) {
     Optional<SequenceBlocks.Place> leftNeighbor = row.after().flatMap(this::find);
     if (row.after().isPresent() && leftNeighbor.isEmpty()) {

@@ -6,6 +6,8 @@ import java.util.Optional;
 /**
  * A register that keeps the write with the highest timestamp and silently drops all others
  * (LWW-Register). Timestamps are unique, because a replica never reuses a time.
+ *
+ * @param last the write with the highest timestamp; empty before the first write
  */
 public record LastWriterWinsRegister<V>(Optional<Written<V>> last)
     implements Crdt<LastWriterWinsRegister<V>> {

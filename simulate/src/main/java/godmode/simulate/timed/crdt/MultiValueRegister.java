@@ -14,7 +14,7 @@ public record MultiValueRegister<V>(DotStore<V> writes) implements Crdt<MultiVal
 
   /** The delta that writes over every value that is seen here. */
   public MultiValueRegister<V> write(String replica, V value) {
-    return new MultiValueRegister<>(writes.with(replica, value, old -> true));
+    return new MultiValueRegister<>(writes.with(replica, value, replacedValue -> true));
   }
 
   /** The values of all writes that no other has seen, in the order of their dots. */

@@ -1,6 +1,11 @@
 package godmode.simulate.timed.crdt;
 
-/** A counter that goes up and down (PN-Counter): one that grows for each direction. */
+/**
+ * A counter that goes up and down (PN-Counter): one that grows for each direction.
+ *
+ * @param up the sum of all increments
+ * @param down the sum of all decrements
+ */
 public record PositiveNegativeCounter(GrowOnlyCounter up, GrowOnlyCounter down)
     implements Crdt<PositiveNegativeCounter> {
   /** Nothing counted yet. */
