@@ -21,13 +21,21 @@ import org.jline.terminal.Terminal;
 final class TerminalAnswers implements AnswerSource, AutoCloseable {
   private final Terminal terminal;
   private final WaitingPrompt prompt;
+
+  /** The rendering options: how wide text may be, and whether it has color. */
   private final ReportRequest request;
+
+  /** Empty until {@link #offer} is called; without it, no screen for corrections is shown. */
   private Optional<TopologyCorrectionEditor> mapEditor = Optional.empty();
+
   private boolean hasShownKeyHelp;
+
+  /** Whether the user has ended the interview early, so that nothing more is asked. */
   private boolean isFinished;
 
   private TerminalAnswers(Terminal terminal, boolean plain, ReportRequest request) {
     this.terminal = terminal;
+    // Arrow keys need a terminal that can redraw lines in place.
     this.prompt =
         new WaitingPrompt(
             plain || !Menu.fits(terminal)
@@ -47,7 +55,10 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     return new TerminalAnswers(terminal, plain, request);
   }
 
-  /** Lets the person see and correct the map. A plan has none: it is what they just typed. */
+  /**
+   * Lets the user see and correct the map, which lists the functions and stores of a deployment. A
+   * plan has none: it is what they just typed.
+   */
   void offer(TopologyCorrectionEditor editor) {
     mapEditor = Optional.of(editor);
   }
@@ -59,11 +70,13 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     }
     if (!hasShownKeyHelp) {
       hasShownKeyHelp = true;
+      // Only the prompt with arrow keys marks the selected option.
       String instructions =
           prompt.marks()
               ? "Choose with arrow keys or digits, then Enter."
               : "Type a number or text.";
       print(
+          // Question 0, the choice of a deployment, is the first screen and needs no gap above it.
           (progress.number() == 0 ? "" : "\n")
               + QuestionText.plain(instructions, request)
               + QuestionText.plain(
@@ -71,12 +84,15 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     }
     print(QuestionText.head(question, progress, request));
     Optional<Reply> reply = Optional.empty();
+    // The options are ready-made answers to all fields of the question at once.
     if (!question.consequences().options().isEmpty()) {
       SingleChoiceScreen screen =
           new SingleChoiceScreen(question, progress, prompt, request, this::print);
       reply = screen.reply();
+      // The user may ask to finish while giving the reason for an answer, which still counts.
       isFinished = screen.isLast();
     }
+    // Without a ready-made answer, each field is asked for separately.
     Reply finalReply =
         reply.orElseGet(
             () -> new QuestionScreen(question, progress, prompt, request, this::print).reply());
@@ -84,6 +100,12 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     return finalReply;
   }
 
+  /**
+   * Shows the map for correction.
+   *
+   * @param hasPrevious whether the choice of a deployment was shown before
+   * @return false if the user goes back to that choice
+   */
   @Override
   public boolean confirmMap(boolean hasPrevious) {
     if (mapEditor.isEmpty() || isFinished) {
@@ -98,12 +120,12 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
   }
 
   @Override
-  public void confirmNeeds(List<String> functions) {
+  public void confirmNeeds(List<String> functionNames) {
     if (mapEditor.isPresent() && !isFinished) {
       print("\n");
       isFinished =
           new TopologyCorrectionPrompts(mapEditor.get(), prompt, request, this::print)
-                  .confirmNeeds(functions)
+                  .confirmNeeds(functionNames)
               == TopologyCorrectionPrompts.Exit.FINISH;
     }
   }

@@ -33,7 +33,10 @@ final class TopologyCorrectionPrompts {
 
   private final TopologyCorrectionEditor editor;
   private final Prompt prompt;
+
+  /** The rendering options, such as the width of the text. */
   private final ReportRequest request;
+
   private final Consumer<String> out;
   private final CorrectionDialog dialog;
   private final FunctionPrompts functions;
@@ -55,11 +58,17 @@ final class TopologyCorrectionPrompts {
     FINISH
   }
 
-  /** Only Enter confirms the functions; skipping the map records nothing. */
+  /**
+   * Shows the map, and runs commands until the user leaves it. Only Enter confirms the functions;
+   * skipping the map records nothing.
+   *
+   * @param hasPrevious whether there is an earlier screen to go back to
+   */
   Exit confirm(boolean hasPrevious) {
     out.accept(StoreOverviewText.of(editor.review(), request));
     out.accept(StoreOverviewText.unread(editor.review(), request) + "\n");
     say(HELP);
+    // A Prompt.Command is a key that navigates the interview; corrections arrive as text.
     while (true) {
       Prompt.Input input = prompt.line("  > ", "");
       if (input.command().isPresent()) {
@@ -141,20 +150,25 @@ final class TopologyCorrectionPrompts {
     } catch (Canceled e) {
       say("Nothing was changed.");
     }
+    // A correction of the map must not change the functions that the user has already seen.
     editor.functions().retain(functionsBefore);
     out.accept("\n");
     show();
   }
 
-  /** Shows what the functions without a question of their own need, for correction. */
+  /**
+   * Shows what the functions without a question of their own need, for correction.
+   *
+   * @param names the names of those functions
+   */
   Exit confirmNeeds(List<String> names) {
     say("These functions get no question of their own. Is this what they need?");
-    List<String> functionNames =
+    List<String> allFunctionNames =
         editor.functions().functions().stream().map(UserFunction::name).toList();
-    names.forEach(it -> showNeeds(it, ""));
+    names.forEach(it -> showNeeds(it, /* correction= */ ""));
     String help =
         "Enter accepts it. To correct a function, type its number first, as in '"
-            + (functionNames.indexOf(names.get(0)) + 1)
+            + (allFunctionNames.indexOf(names.get(0)) + 1)
             + " needs db, not redis'.";
     while (true) {
       say(help);
@@ -201,7 +215,10 @@ final class TopologyCorrectionPrompts {
     return new ArrayDeque<>(typed.isEmpty() ? List.of() : List.of(typed.split("\\s+", -1)));
   }
 
-  /** A store and a function can have the same name; the command then tells which is meant. */
+  /**
+   * Removes a store or a function. If the name fits both or neither, "drop" means the function, and
+   * "remove" the store.
+   */
   private void remove(String command, String typed) throws Canceled {
     boolean isStore = editor.store(typed).isPresent();
     boolean isFunction = functions.find(typed).isPresent();
@@ -216,6 +233,7 @@ final class TopologyCorrectionPrompts {
   private void addEither(String typed) throws Canceled {
     String[] parts = typed.split("\\s+", 2);
     String rest = parts.length > 1 ? parts[1] : "";
+    // Unless it names a kind of entry, the first word begins the name itself.
     String kind =
         typed.isEmpty() ? dialog.required("Add a function, a service or a store?") : parts[0];
     if (kind.matches("(?i)(a )?function")) {
@@ -233,10 +251,12 @@ final class TopologyCorrectionPrompts {
 
   private void addService(String name) throws Canceled {
     requireValid(name);
+    // The lookup also returns components that the name only abbreviates.
     if (editor.functions().components(name).stream().anyMatch(name::equalsIgnoreCase)) {
       say("The deployment has '" + name + "' already.");
       throw new Canceled();
     }
+    // A service that the user removed earlier is restored instead of being declared again.
     editor.record(
         name, editor.isRemoved(name) ? Map.of("ignore", "false") : Map.of("service", "true"));
     say("Added the service " + name + ". Name it in 'add function', or in a dependency.");
@@ -253,6 +273,7 @@ final class TopologyCorrectionPrompts {
     String name = store(words, "Change the role of which store?").id();
     String question = "Is " + name + " a record, a queue, a cache, an index or coordination?";
     String role = words.isEmpty() ? dialog.required(question) : words.removeLast();
+    // The editor reports a problem if the word is not one of the roles.
     while (editor.problem(name, "role", role).isPresent()) {
       say("Type record, queue, cache, index or coordination. Enter cancels.");
       role = dialog.required(question);
@@ -260,6 +281,11 @@ final class TopologyCorrectionPrompts {
     editor.record(name, Map.of("role", role));
   }
 
+  /**
+   * Takes the next word as the name of a store, and asks until a name matches exactly one.
+   *
+   * @param words the typed words that have not been used yet
+   */
   private ReviewedStore store(Deque<String> words, String question) throws Canceled {
     while (true) {
       String name = words.isEmpty() ? dialog.required(question) : words.remove();
@@ -267,6 +293,7 @@ final class TopologyCorrectionPrompts {
       if (matchingStores.size() == 1) {
         return matchingStores.get(0);
       }
+      // The remaining words belonged to the rejected name, so the user is asked instead.
       words.clear();
       say(
           (matchingStores.isEmpty()
@@ -283,6 +310,7 @@ final class TopologyCorrectionPrompts {
     String[] parts =
         text.split(
             text.contains(" into ") || functions.find(text).isPresent() ? " into " : "\\s+", 2);
+    // If a store has the same name as the function, the store is meant.
     Optional<UserFunction> function =
         functions.find(parts[0]).filter(unused -> editor.store(parts[0]).isEmpty());
     if (function.isPresent()) {
@@ -312,6 +340,7 @@ final class TopologyCorrectionPrompts {
       return;
     }
     requireValid(name);
+    // A store that the user removed earlier is restored with its earlier details.
     if (editor.isRemoved(name)) {
       editor.record(name, Map.of("ignore", "false"));
       return;

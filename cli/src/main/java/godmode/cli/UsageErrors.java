@@ -41,6 +41,7 @@ final class UsageErrors {
     String problem = describe(misuse);
     boolean isAboutCommand =
         misuse instanceof UnmatchedArgumentException unmatched && kind(unmatched).equals(COMMAND);
+    // A problem that ends with "did you mean ...?" is already a complete sentence.
     return problem
         + (problem.endsWith("?") ? " Run '" : "; run '")
         + commandName
@@ -55,6 +56,7 @@ final class UsageErrors {
     if (misuse.getArgSpec() instanceof OptionSpec option && misuse.getValue() != null) {
       String prefix =
           "invalid value '" + misuse.getValue() + "' for " + option.longestName() + "; use ";
+      // The label of a map option shows its syntax, such as KEY=VALUE.
       if (option.typeInfo().isMap()) {
         return prefix + option.paramLabel();
       }
@@ -62,6 +64,7 @@ final class UsageErrors {
       if (allowedValues.isPresent()) {
         return prefix + allowedValues.get();
       }
+      // Picocli's auxiliary types are the type of the value, or of the elements of a collection.
       if (Stream.of(option.typeInfo().getAuxiliaryTypes()).anyMatch(UsageErrors::isWholeNumber)) {
         return prefix + "a whole number";
       }
@@ -78,6 +81,7 @@ final class UsageErrors {
     String typed = unmatched.getUnmatched().get(0);
     String hint =
         Optional.ofNullable(SYNONYMS.get(typed))
+            // The synonyms are commands, so they are no help for an unknown option or argument.
             .filter(unused -> kind(unmatched).equals(COMMAND))
             .or(
                 () ->

@@ -15,14 +15,21 @@ final class WaitingPrompt implements Prompt, AutoCloseable {
   private final Prompt prompt;
   private final PrintWriter out;
   private final Timer timer = new Timer("waiting", true);
+
+  /** When the program last got an input and began to work on it. */
   private long workStartNanos = System.nanoTime();
+
+  /** Whether the program is computing; false while it waits for the user. */
   private boolean isWorking = true;
+
+  /** The length of the line with the elapsed time; 0 if none is on the screen. */
   private int lineWidth;
 
   /** Nothing is shown if the prompt redraws nothing. */
   WaitingPrompt(Prompt prompt, PrintWriter out) {
     this.prompt = prompt;
     this.out = out;
+    // Only a prompt that marks the selected option runs on a terminal that can redraw a line.
     if (prompt.marks()) {
       timer.schedule(
           new TimerTask() {
@@ -37,13 +44,13 @@ final class WaitingPrompt implements Prompt, AutoCloseable {
   }
 
   @Override
-  public Input choose(List<String> items, int first, String hint, String label) {
-    return read(() -> prompt.choose(items, first, hint, label));
+  public Input choose(List<String> items, int proposedIndex, String hint, String label) {
+    return read(() -> prompt.choose(items, proposedIndex, hint, label));
   }
 
   @Override
-  public Input line(String label, String buffer) {
-    return read(() -> prompt.line(label, buffer));
+  public Input line(String label, String initialText) {
+    return read(() -> prompt.line(label, initialText));
   }
 
   @Override

@@ -21,12 +21,12 @@ final class WarmupRepository {
   private WarmupRepository() {}
 
   static void write(Path root) throws IOException {
-    String files;
+    String bundledFiles;
     try (InputStream in = WarmupRepository.class.getResourceAsStream("warmup.txt")) {
-      files = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+      bundledFiles = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     }
     // In warmup.txt, a line "=== path" starts each file.
-    for (String file : files.substring("=== ".length()).split("\n=== ", -1)) {
+    for (String file : bundledFiles.substring("=== ".length()).split("\n=== ", -1)) {
       String[] pathAndText = file.split("\r?\n", 2);
       write(root.resolve(pathAndText[0]), bytes(pathAndText[1]));
     }
@@ -34,19 +34,22 @@ final class WarmupRepository {
         root.resolve(".git"), "stores.yaml", Files.readAllBytes(root.resolve("base/stores.yaml")));
   }
 
-  private static void commit(Path git, String name, byte[] content) throws IOException {
+  private static void commit(Path gitDirectory, String fileName, byte[] content)
+      throws IOException {
     ByteArrayOutputStream entry = new ByteArrayOutputStream();
     // A tree entry is the mode of a regular file, the name, NUL and the binary ID of the blob.
-    entry.writeBytes(bytes("100644 " + name + "\0"));
-    entry.writeBytes(HexFormat.of().parseHex(store(git, "blob", content)));
-    String tree = store(git, "tree", entry.toByteArray());
+    entry.writeBytes(bytes("100644 " + fileName + "\0"));
+    entry.writeBytes(HexFormat.of().parseHex(store(gitDirectory, "blob", content)));
+    String tree = store(gitDirectory, "tree", entry.toByteArray());
     String commit = "tree %s\nauthor a <a> 0 +0000\ncommitter a <a> 0 +0000\n\n".formatted(tree);
-    write(git.resolve("refs/heads/main"), bytes(store(git, "commit", bytes(commit))));
-    write(git.resolve("HEAD"), bytes("ref: refs/heads/main\n"));
+    write(
+        gitDirectory.resolve("refs/heads/main"),
+        bytes(store(gitDirectory, "commit", bytes(commit))));
+    write(gitDirectory.resolve("HEAD"), bytes("ref: refs/heads/main\n"));
   }
 
   /** Writes a loose object, and returns its ID. */
-  private static String store(Path git, String type, byte[] content) throws IOException {
+  private static String store(Path gitDirectory, String type, byte[] content) throws IOException {
     ByteArrayOutputStream object = new ByteArrayOutputStream();
     object.writeBytes(bytes(type + " " + content.length + "\0"));
     object.writeBytes(content);
@@ -59,7 +62,7 @@ final class WarmupRepository {
           HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(object.toByteArray()));
       // Git names the folder after the first two digits of the ID.
       write(
-          git.resolve("objects/" + id.substring(0, 2) + "/" + id.substring(2)),
+          gitDirectory.resolve("objects/" + id.substring(0, 2) + "/" + id.substring(2)),
           deflated.toByteArray());
       return id;
     } catch (NoSuchAlgorithmException e) {

@@ -28,6 +28,7 @@ final class AccessControl {
   void checkSite(Request request) throws Thrown {
     String host = header(request, "Host").toLowerCase(Locale.ROOT);
     String hostWithoutPort = host.replaceFirst(":\\d{1,5}$", "");
+    // With an API key, any host name is safe, because a foreign page does not know the key.
     if (settings.key().isEmpty() && !LOOPBACK.contains(hostWithoutPort)) {
       throw new Thrown(
           Status.FORBIDDEN,
@@ -37,6 +38,7 @@ final class AccessControl {
     String origin = header(request, "Origin").toLowerCase(Locale.ROOT);
     String site = header(request, "Sec-Fetch-Site");
     boolean isSameOrigin = origin.equals("http://" + host) || origin.equals("https://" + host);
+    // Browsers send Origin or Sec-Fetch-Site, whereas other clients send neither.
     // "same-site" includes other ports of this machine, which are other applications.
     if ((!origin.isEmpty() && !isSameOrigin)
         || site.equals("cross-site")

@@ -34,10 +34,14 @@ final class ApiPlaygroundPage {
     }
   }
 
-  private static String hash(String element) {
+  /**
+   * Returns the Content-Security-Policy hash of the content of the page's only element with this
+   * tag.
+   */
+  private static String hash(String tagName) {
     // The two characters are the angle brackets of the opening tag.
-    int contentStart = TEXT.indexOf("<" + element + ">") + element.length() + 2;
-    String text = TEXT.substring(contentStart, TEXT.indexOf("</" + element + ">"));
+    int contentStart = TEXT.indexOf("<" + tagName + ">") + tagName.length() + 2;
+    String text = TEXT.substring(contentStart, TEXT.indexOf("</" + tagName + ">"));
     try {
       byte[] hash =
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));

@@ -29,7 +29,10 @@ import org.eclipse.jetty.util.Callback;
 /** Translates between HTTP and the operations. */
 final class HttpApi extends Handler.Abstract {
   static final String ROOT = "/api/v1/";
+
+  /** The path of the operation "advise", which is published as a skill for agents. */
   static final String SKILL = ROOT + "skills/arch-distributed";
+
   private static final String JSON = "application/json";
   private static final int CHUNK_BYTES = 8192;
 
@@ -39,6 +42,8 @@ final class HttpApi extends Handler.Abstract {
   private final AccessControl accessControl;
   private final RequestExecutor executor;
   private final SlowConnectionCloser connectionCloser;
+
+  /** Receives the exceptions that are bugs of godmode rather than mistakes of the client. */
   private final Consumer<Throwable> defectLog;
 
   /** A response body and its media type. */
@@ -74,6 +79,7 @@ final class HttpApi extends Handler.Abstract {
     int status = 200;
     try {
       answer = answer(request, response);
+      // Thrown is a refusal by the HTTP layer, and Refused one by the operation.
     } catch (Thrown refused) {
       status = refused.problem().status();
       answer = problemDocument(refused.problem(), response);
@@ -104,6 +110,7 @@ final class HttpApi extends Handler.Abstract {
             ? "the request is not valid HTTP, or its path or headers are ambiguous or too long"
             : "the server cannot handle this request";
     String code = title.toLowerCase(Locale.ROOT).replace(' ', '-');
+    // No field of the request is at fault, so there is neither a field nor a list of values.
     HttpProblem problem =
         new HttpProblem("about:blank", title, status, detail, code, "", List.of());
     return send(request, response, status, problemDocument(problem, response), callback);
@@ -123,7 +130,7 @@ final class HttpApi extends Handler.Abstract {
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, answer.type());
     response.getHeaders().put(HttpHeader.CONTENT_LENGTH, bytes.length);
     boolean isHead = request.getMethod().equals("HEAD");
-    response.write(true, ByteBuffer.wrap(isHead ? new byte[0] : bytes), callback);
+    response.write(/* last= */ true, ByteBuffer.wrap(isHead ? new byte[0] : bytes), callback);
     return true;
   }
 
@@ -131,6 +138,7 @@ final class HttpApi extends Handler.Abstract {
     if (problem.status() == Status.UNAUTHORIZED.code()) {
       response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
     }
+    // Both statuses report a passing overload, so the client may retry after one second.
     if (problem.status() == Status.TOO_MANY.code()
         || problem.status() == Status.UNAVAILABLE.code()) {
       response.getHeaders().put(HttpHeader.RETRY_AFTER, "1");

@@ -29,6 +29,11 @@ record HttpProblem(
         "about:blank", status.title(), status.code(), detail, code, "", List.of());
   }
 
+  /**
+   * Converts the refusal of an operation.
+   *
+   * @param code the problem's code as the word that clients see, such as {@code invalid-value}
+   */
   static HttpProblem of(Problem problem, String code) {
     Status status =
         switch (problem.code()) {
@@ -64,6 +69,8 @@ record HttpProblem(
 
     private final int code;
     private final String title;
+
+    /** When the server gives this status, for the OpenAPI document. */
     private final String about;
 
     Status(int code, String title, String about) {

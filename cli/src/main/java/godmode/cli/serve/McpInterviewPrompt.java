@@ -41,10 +41,10 @@ final class McpInterviewPrompt {
         });
   }
 
-  private static String promptText(Operations operations, Map<String, Object> request) {
+  private static String promptText(Operations operations, Map<String, Object> arguments) {
     QuestionsResponse response;
     try {
-      response = (QuestionsResponse) operations.named("questions").orElseThrow().answer(request);
+      response = (QuestionsResponse) operations.named("questions").orElseThrow().answer(arguments);
     } catch (Refused refused) {
       return "There is nothing to ask: " + refused.problem().message();
     }
@@ -75,7 +75,9 @@ final class McpInterviewPrompt {
               ", ", answer.choices().stream().map(QuestionsResponse.Choice::value).toList()));
       text.append('.');
     }
-    answer.proposal().ifPresent(it -> text.append(" Proposal: ").append(it).append('.'));
+    answer
+        .proposal()
+        .ifPresent(proposal -> text.append(" Proposal: ").append(proposal).append('.'));
     text.append('\n');
   }
 }

@@ -93,8 +93,8 @@ final class McpResources {
     try {
       return StandaloneDesignRecord.text(workspace.root())
           .orElse("# There is no design record yet; the tool 'answer' can write one.\n");
-      // This happens if the repository holds several design records.
     } catch (UserError e) {
+      // This happens if the repository holds several design records.
       return "# " + e.getMessage() + "\n";
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

@@ -102,9 +102,10 @@ public final class McpService {
   private static CallToolResult callTool(Operation<?, ?> operation, CallToolRequest request) {
     Map<String, Object> arguments = request.arguments();
     try {
-      return result(operation.answer(arguments == null ? Map.of() : arguments), false);
+      return result(
+          operation.answer(arguments == null ? Map.of() : arguments), /* isError= */ false);
     } catch (Refused refused) {
-      return result(new Failure(refused.problem()), true);
+      return result(new Failure(refused.problem()), /* isError= */ true);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError defect) {
       // The library would stop serving after an Error.
       throw new IllegalStateException(

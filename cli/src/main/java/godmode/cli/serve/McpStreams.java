@@ -39,8 +39,14 @@ final class McpStreams {
 
   private final InputStream in;
   private final OutputStream out;
+
+  /** Opens when the input has ended and the responses are sent, or when the client is gone. */
   private final CountDownLatch ended = new CountDownLatch(1);
+
+  /** Whether a valid "initialize" request has been passed to the library. */
   private boolean initialized;
+
+  /** The number of requests that the library has received and not yet answered. */
   private int pendingResponses;
 
   McpStreams(InputStream in, OutputStream out) {
@@ -86,7 +92,7 @@ final class McpStreams {
       public void write(int b) throws IOException {
         line.write(b);
         if (b == '\n') {
-          send(line.toByteArray(), 1);
+          send(line.toByteArray(), /* answeredRequests= */ 1);
           line.reset();
         }
       }
@@ -105,6 +111,7 @@ final class McpStreams {
       }
       return request;
     } finally {
+      // Without a request, the input has ended or failed.
       if (request.isEmpty()) {
         awaitResponses();
         ended.countDown();
@@ -140,12 +147,14 @@ final class McpStreams {
     }
     boolean isResponse = !message.has("method") && (message.has("result") || message.has("error"));
     boolean isNotification = message.path("method").isTextual() && !message.has("id");
-    // This server sends no requests, and no notification changes what it does.
+    // A blank line yields a missing node. Responses are ignored because this server sends no
+    // requests, and notifications because none changes what it does.
     return message.isMissingNode() || isResponse || isNotification ? "" : acceptRequest(message);
   }
 
   private String acceptRequest(JsonNode message) throws IOException {
     JsonNode id = message.path("id");
+    // MCP allows only strings and integers as IDs, and the library holds an integer in a long.
     if (!id.isTextual() && !(id.isIntegralNumber() && id.canConvertToLong())) {
       return reject(null, INVALID_REQUEST, "send one JSON object with a string or integer id");
     }
@@ -178,6 +187,7 @@ final class McpStreams {
 
   private static boolean isValidInitialize(JsonNode params) {
     try {
+      // The conversion throws if the parameters do not have the structure that the library needs.
       return params.path("protocolVersion").isTextual()
           && JSON.convertValue(params, InitializeRequest.class) != null;
     } catch (IllegalArgumentException e) {
@@ -189,11 +199,17 @@ final class McpStreams {
     return reply(id, "error", JSON.createObjectNode().put("code", code).put("message", message));
   }
 
+  /**
+   * Answers a request here, and returns the empty text, because the library gets nothing.
+   *
+   * @param field "result" or "error"
+   */
   private String reply(@Nullable JsonNode id, String field, JsonNode value) throws IOException {
     ObjectNode response = JSON.createObjectNode().put("jsonrpc", "2.0");
     response.set("id", id);
     response.set(field, value);
-    send((response + "\n").getBytes(StandardCharsets.UTF_8), 0);
+    // The library never saw this request, so it was not counted as pending.
+    send((response + "\n").getBytes(StandardCharsets.UTF_8), /* answeredRequests= */ 0);
     return "";
   }
 

@@ -27,6 +27,8 @@ final class RequestExecutor implements AutoCloseable {
 
   private final ServerSettings settings;
   private final ThreadPoolExecutor workers;
+
+  /** The number of running and queued requests of each client address. */
   private final Map<String, Integer> requestsByClient = new ConcurrentHashMap<>();
 
   RequestExecutor(ServerSettings settings) {
@@ -104,6 +106,7 @@ final class RequestExecutor implements AutoCloseable {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       MemoryUsage usageAfterGc =
           pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
+      // The usage is null for pools that do not report it, and the maximum is -1 if there is none.
       if (usageAfterGc != null
           && usageAfterGc.getMax() > 0
           && usageAfterGc.getUsed() > HEAP_SHARE_MAX * usageAfterGc.getMax()) {

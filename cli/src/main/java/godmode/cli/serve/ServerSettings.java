@@ -38,6 +38,7 @@ public record ServerSettings(
    */
   public static ServerSettings of(String host, int port, Optional<ApiKey> key) {
     int cores = Runtime.getRuntime().availableProcessors();
+    // The last five limits are the two times, and the running, waiting and per-client requests.
     return new ServerSettings(
         host,
         port,

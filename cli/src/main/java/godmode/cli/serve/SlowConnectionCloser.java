@@ -23,7 +23,9 @@ final class SlowConnectionCloser implements Connection.Listener {
   /** No connection is closed sooner, so that a burst of prompt clients gets through. */
   private static final long GRACE_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /** How long a client may keep the server waiting while there is no shortage of connections. */
   private final long deadlineNanos;
+
   private final Map<Connection, State> statesByConnection = new ConcurrentHashMap<>();
 
   /**
@@ -47,7 +49,7 @@ final class SlowConnectionCloser implements Connection.Listener {
         connection.getEndPoint().getRemoteSocketAddress() instanceof InetSocketAddress remote
             ? remote.getHostString()
             : "";
-    statesByConnection.put(connection, new State(address, System.nanoTime(), false));
+    statesByConnection.put(connection, new State(address, System.nanoTime(), /* working= */ false));
   }
 
   @Override
@@ -85,7 +87,9 @@ final class SlowConnectionCloser implements Connection.Listener {
       boolean isCrowded =
           total > CONNECTIONS_MAX - PER_ADDRESS_MAX
               || countsByAddress.getOrDefault(state.address(), 0) > PER_ADDRESS_MAX;
-      // The removal fails if the connection has made progress since the snapshot.
+      // A connection whose request is being worked on is never closed. In a crowd, the others get
+      // only the grace period. The removal fails if the connection has made progress since the
+      // snapshot.
       if (!state.working()
           && now - state.since() > (isCrowded ? GRACE_NANOS : deadlineNanos)
           && statesByConnection.remove(entry.getKey(), state)) {
