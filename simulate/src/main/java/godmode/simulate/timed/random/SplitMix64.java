@@ -14,7 +14,9 @@ public final class SplitMix64 {
   /** Scales 53 random bits, the precision of a double, to a number below 1. */
   private static final double DOUBLE_UNIT = 0x1p-53;
 
+  /** The initial state, kept so that split streams do not depend on the values drawn so far. */
   private final long seed;
+
   private long state;
 
   /** The stream of a seed. */
@@ -30,10 +32,10 @@ public final class SplitMix64 {
 
   /** Spreads every bit over all others (Stafford's variant 13). */
   public static long mix(long bits) {
-    long z = bits;
-    z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-    z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
-    return z ^ (z >>> 31);
+    long mixed = bits;
+    mixed = (mixed ^ (mixed >>> 30)) * 0xbf58476d1ce4e5b9L;
+    mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+    return mixed ^ (mixed >>> 31);
   }
 
   /** The next 64 bits. */
@@ -47,13 +49,13 @@ public final class SplitMix64 {
    */
   public int below(int bound) {
     long product = (bits() >>> 32) * bound;
-    long low = product & 0xffff_ffffL;
+    long lowHalf = product & 0xffff_ffffL;
     // Rejects the few products that would make some results more likely than others.
-    if (low < bound) {
+    if (lowHalf < bound) {
       long threshold = (1L << 32) % bound;
-      while (low < threshold) {
+      while (lowHalf < threshold) {
         product = (bits() >>> 32) * bound;
-        low = product & 0xffff_ffffL;
+        lowHalf = product & 0xffff_ffffL;
       }
     }
     return (int) (product >>> 32);
@@ -76,6 +78,7 @@ public final class SplitMix64 {
 
   /** Whether something of this probability happens. */
   public boolean withProbability(int partsPerMillion) {
+    // An impossible event draws no number, so that it does not shift the stream.
     return partsPerMillion > 0 && below(MILLION) < partsPerMillion;
   }
 

@@ -4,11 +4,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A log that never changes: a snapshot and the entries after it. Indexes begin at 1. */
+/** An immutable Raft log: a snapshot and the entries after it. Indexes begin at 1. */
 public final class Log {
   private final Snapshot snapshot;
   private final Entry[] entries;
+
+  /** The voters according to the latest membership change in the entries, else the snapshot. */
   private final VoterConfiguration voters;
+
+  /** The index of that change, or of the snapshot's last entry. */
   private final int votersIndex;
 
   private Log(Snapshot snapshot, Entry[] entries) {
@@ -31,7 +35,7 @@ public final class Log {
 
   /** No entries. */
   static Log empty(VoterConfiguration voters) {
-    return after(new Snapshot(0, 0, KeyValueStateMachine.EMPTY, voters));
+    return after(new Snapshot(/* index= */ 0, /* term= */ 0, KeyValueStateMachine.EMPTY, voters));
   }
 
   static Log after(Snapshot snapshot) {
@@ -85,9 +89,12 @@ public final class Log {
   Log with(int firstIndex, List<Entry> newEntries) {
     for (int i = 0; i < newEntries.size(); i++) {
       int index = firstIndex + i;
+      // The snapshot already covers this entry.
       if (index <= snapshot.index()) {
         continue;
       }
+      // Entries with the same index and term are equal, so only a new or conflicting one changes
+      // the log.
       if (index > last() || term(index) != newEntries.get(i).term()) {
         List<Entry> merged = new ArrayList<>();
         for (int keptIndex = snapshot.index() + 1; keptIndex < index; keptIndex++) {
@@ -106,7 +113,7 @@ public final class Log {
     return List.of(Arrays.copyOfRange(entries, begin, end));
   }
 
-  /** A copy with everything up to the state of this store in a snapshot. */
+  /** A copy in which a snapshot of the state machine replaces all entries that it has applied. */
   Log compact(KeyValueStateMachine store) {
     int index = store.applied();
     VoterConfiguration votersAtIndex = snapshot.voters();
@@ -121,6 +128,7 @@ public final class Log {
 
   /** A copy after a snapshot came; entries that follow it are kept if it agrees with them. */
   Log with(Snapshot newer) {
+    // The snapshot agrees with the log if its last entry is in the log with the same term.
     boolean agrees =
         newer.index() <= last()
             && newer.index() >= snapshot.index()

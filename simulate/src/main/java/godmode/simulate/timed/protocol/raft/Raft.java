@@ -16,7 +16,11 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
   static final int ELECTION = 0;
 
   static final int HEARTBEAT = 1;
+
+  /** The timer at which a leader checks that it still hears from a quorum. */
   static final int CHECK = 2;
+
+  /** The timer that limits a round in which a new server catches up. */
   static final int CATCH_UP = 3;
 
   private final RaftOptions options;
@@ -31,74 +35,81 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
   }
 
   @Override
-  public RaftState start(int self, Outbox<RaftMessage> out) {
-    return startAsFollower(self, 0, RaftState.NOBODY, Log.empty(options.first()), out);
+  public RaftState start(int serverId, Outbox<RaftMessage> outbox) {
+    return startAsFollower(
+        serverId, /* term= */ 0, RaftState.NOBODY, Log.empty(options.first()), outbox);
   }
 
   @Override
-  public RaftState restart(RaftState disk, int self, Outbox<RaftMessage> out) {
+  public RaftState restart(RaftState persisted, int serverId, Outbox<RaftMessage> outbox) {
+    // This deliberately broken variant shows why the vote must be persisted.
     boolean forgetsVote = options.lacks(RaftMutant.VOTE_NOT_PERSISTED);
     return startAsFollower(
-        self, disk.term(), forgetsVote ? RaftState.NOBODY : disk.votedFor(), disk.log(), out);
+        serverId,
+        persisted.term(),
+        forgetsVote ? RaftState.NOBODY : persisted.votedFor(),
+        persisted.log(),
+        outbox);
   }
 
   private RaftState startAsFollower(
-      int self, int term, int votedFor, Log log, Outbox<RaftMessage> out) {
-    out.setTimer(ELECTION, options.electionLeast(), options.electionMost());
+      int serverId, int term, int votedFor, Log log, Outbox<RaftMessage> outbox) {
+    outbox.setTimer(ELECTION, options.electionLeast(), options.electionMost());
     return new RaftState(
-        self,
+        serverId,
         term,
         votedFor,
         log,
         Role.FOLLOWER,
-        RaftState.NOBODY,
-        log.snapshot().index(),
+        /* leader= */ RaftState.NOBODY,
+        /* commit= */ log.snapshot().index(),
         log.snapshot().store(),
         // No leader was ever heard; half of the minimum keeps subtractions from overflowing.
         Long.MIN_VALUE / 2,
-        0,
-        List.of(),
-        0,
-        List.of(),
-        Optional.empty());
+        /* yes= */ 0,
+        /* progress= */ List.of(),
+        /* round= */ 0,
+        /* reads= */ List.of(),
+        /* joining= */ Optional.empty());
   }
 
   @Override
   public RaftState receive(
-      RaftState state, int from, RaftMessage message, Outbox<RaftMessage> out) {
-    RaftStep step = new RaftStep(options, state, out);
+      RaftState state, int sender, RaftMessage message, Outbox<RaftMessage> outbox) {
+    RaftStep mutableState = new RaftStep(options, state, outbox);
     if (message instanceof RaftMessage.Append append) {
-      step.replication.append(from, append);
+      mutableState.replication.append(sender, append);
     } else if (message instanceof RaftMessage.Appended appended) {
-      step.replication.appended(from, appended);
+      mutableState.replication.appended(sender, appended);
     } else if (message instanceof RaftMessage.RequestVote request) {
-      step.election.asked(from, request);
+      mutableState.election.asked(sender, request);
     } else if (message instanceof RaftMessage.Vote vote) {
-      step.election.voted(from, vote);
+      mutableState.election.voted(sender, vote);
     } else if (message instanceof RaftMessage.Install install) {
-      step.replication.install(from, install);
+      mutableState.replication.install(sender, install);
     } else if (message instanceof RaftMessage.Write write) {
-      step.requests.write(from, write);
+      mutableState.requests.write(sender, write);
     } else if (message instanceof RaftMessage.Read read) {
-      step.requests.read(from, read);
+      mutableState.requests.read(sender, read);
     } else if (message instanceof RaftMessage.Change change) {
-      step.membership.change(from, change);
+      mutableState.membership.change(sender, change);
     }
-    return step.end();
+    return mutableState.end();
   }
 
   @Override
-  public RaftState expire(RaftState state, int timer, Outbox<RaftMessage> out) {
-    RaftStep step = new RaftStep(options, state, out);
+  public RaftState expire(RaftState state, int timer, Outbox<RaftMessage> outbox) {
+    RaftStep mutableState = new RaftStep(options, state, outbox);
     if (timer == ELECTION) {
-      step.election.timedOut();
+      mutableState.election.timedOut();
     } else if (timer == HEARTBEAT) {
-      step.replication.heartbeat();
+      mutableState.replication.heartbeat();
     } else if (timer == CATCH_UP) {
-      step.membership.timedOut();
+      mutableState.membership.timedOut();
     } else {
-      step.replication.checkQuorum();
+      // The only timer left is CHECK.
+      mutableState.replication.checkQuorum();
     }
-    return step.end();
+    return mutableState.end();
   }
 }

@@ -13,36 +13,44 @@ import godmode.simulate.timed.protocol.raft.RaftMessage.Change;
  */
 public record RaftAdmin(int servers, long every, long until)
     implements Protocol<RaftAdmin.State, RaftMessage> {
-  /** It remembers nothing. */
+
+  private static final int CHANGE_TIMER = 0;
+
+  /**
+   * The state of the administrator.
+   *
+   * @param changes how many changes it has requested
+   */
   public record State(int changes) {}
 
   @Override
-  public State start(int self, Outbox<RaftMessage> out) {
-    out.setTimer(0, 0, 2 * every);
+  public State start(int self, Outbox<RaftMessage> outbox) {
+    outbox.setTimer(CHANGE_TIMER, /* least= */ 0, /* most= */ 2 * every);
     return new State(0);
   }
 
   @Override
-  public State restart(State disk, int self, Outbox<RaftMessage> out) {
-    return disk;
+  public State restart(State persisted, int self, Outbox<RaftMessage> outbox) {
+    return persisted;
   }
 
   @Override
-  public State expire(State state, int timer, Outbox<RaftMessage> out) {
-    if (out.clock() >= until) {
+  public State expire(State state, int timer, Outbox<RaftMessage> outbox) {
+    if (outbox.clock() >= until) {
       return state;
     }
-    Change change = new Change(out.random(servers), out.random(2) == 0);
+    // A coin toss decides whether the server is added or removed.
+    Change change = new Change(outbox.random(servers), outbox.random(2) == 0);
     // The administrator does not know the leader; the other servers refuse the change.
     for (int server = 0; server < servers; server++) {
-      out.send(server, change);
+      outbox.send(server, change);
     }
-    out.setTimer(0, 0, 2 * every);
+    outbox.setTimer(CHANGE_TIMER, /* least= */ 0, /* most= */ 2 * every);
     return new State(state.changes + 1);
   }
 
   @Override
-  public State receive(State state, int from, RaftMessage message, Outbox<RaftMessage> out) {
+  public State receive(State state, int from, RaftMessage message, Outbox<RaftMessage> outbox) {
     return state;
   }
 }

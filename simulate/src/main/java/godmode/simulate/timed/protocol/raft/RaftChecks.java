@@ -28,30 +28,53 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
   /** A new voter does not stall the others. */
   public static final String CAUGHT_UP = "new voters have caught up";
 
-  private final List<String> names;
+  private final List<String> serverNames;
+
+  /** A new voter must have everything that was committed this long ago. */
   private final long lagMaxNanos;
+
+  /** The node that first led in each term. */
   private final Map<Integer, Integer> leadersByTerm = new HashMap<>();
+
   private final Map<Long, Seen> entriesByIndexAndTerm = new HashMap<>();
+
+  /** The committed entries; the one with log index 1 comes first. */
   private final List<Entry> committed = new ArrayList<>();
+
+  /** When each entry of {@link #committed} was first committed, in simulated nanoseconds. */
   private final List<Long> committedAt = new ArrayList<>();
+
   private final Map<Integer, Log> logsByNode = new HashMap<>();
+
+  /** When the latest pause of each node ends. */
   private final Map<Integer, Long> pausedUntil = new HashMap<>();
+
+  /** When each leader was elected. */
   private final List<Long> elections = new ArrayList<>();
+
+  /** The length of each period without a leader. */
   private final List<Long> gaps = new ArrayList<>();
+
+  /** The most recently elected leader, or {@code NOBODY} after it crashed or stepped down. */
   private int leader = RaftState.NOBODY;
+
   private long leaderlessSince;
   private int highestLeaderTerm;
+
+  /** How long each new voter took to catch up. */
   private final List<Long> catchUps = new ArrayList<>();
+
+  /** When each leader began to bring its latest joining server up to date. */
   private final Map<Integer, Long> joinStartsByLeader = new HashMap<>();
 
   /**
    * Creates the checks.
    *
-   * @param names of the servers, for messages
+   * @param serverNames of the servers, for messages
    * @param lagMaxNanos a new voter must have everything that was committed this long ago
    */
-  public RaftChecks(List<String> names, long lagMaxNanos) {
-    this.names = List.copyOf(names);
+  public RaftChecks(List<String> serverNames, long lagMaxNanos) {
+    this.serverNames = List.copyOf(serverNames);
     this.lagMaxNanos = lagMaxNanos;
   }
 
@@ -97,6 +120,7 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
 
   @Override
   public void restarted(long now, int node, Object state) {
+    // Clients have other types of state.
     if (state instanceof RaftState raftState) {
       logsByNode.put(node, raftState.log());
     }
@@ -104,12 +128,14 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
 
   @Override
   public void stepped(long now, int node, Object before, Object after) {
+    // Clients have other types of state.
     if (!(before instanceof RaftState earlier) || !(after instanceof RaftState state)) {
       return;
     }
     if (!state.log().isSame(earlier.log())) {
       logsByNode.put(node, state.log());
       checkLogMatching(now, node, earlier, state);
+      // A leader has just appended a membership change.
       if (earlier.isLeader()
           && state.isLeader()
           && state.log().votersIndex() > earlier.log().votersIndex()) {
@@ -132,6 +158,7 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
   }
 
   private void checkNewLeader(long now, int node, RaftState state) {
+    // The wait for the first leader is not a gap.
     if (leader == RaftState.NOBODY && !elections.isEmpty()) {
       gaps.add(now - leaderlessSince);
     }
@@ -166,6 +193,7 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
   }
 
   private void checkLogMatching(long now, int node, RaftState earlier, RaftState state) {
+    // Entries that were committed before this step were checked already.
     int firstUnchecked =
         Math.max(state.log().snapshot().index(), Math.min(earlier.commit(), state.log().last()))
             + 1;
@@ -185,40 +213,51 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
     }
   }
 
-  /** A leader that was paused, or is none any more, cannot know what time has passed. */
+  /**
+   * Checks that each added voter has what was committed long ago. A leader that was recently
+   * paused, or that a later term has replaced, is excused: it cannot know how much time has passed.
+   */
   private void checkNewVoters(long now, int leaderNode, RaftState earlier, RaftState state) {
     if (state.term() < highestLeaderTerm
         || pausedUntil.getOrDefault(leaderNode, 0L) > now - lagMaxNanos) {
       return;
     }
-    int lastOldIndex = committed.size();
-    while (lastOldIndex > 0 && committedAt.get(lastOldIndex - 1) > now - lagMaxNanos) {
-      lastOldIndex--;
+    int lastIndexCommittedLongAgo = committed.size();
+    while (lastIndexCommittedLongAgo > 0
+        && committedAt.get(lastIndexCommittedLongAgo - 1) > now - lagMaxNanos) {
+      lastIndexCommittedLongAgo--;
     }
     for (int server : state.log().voters().now()) {
-      if (lastOldIndex > 0 && !earlier.log().voters().has(server) && lacks(server, lastOldIndex)) {
+      if (lastIndexCommittedLongAgo > 0
+          && !earlier.log().voters().has(server)
+          && lacks(server, lastIndexCommittedLongAgo)) {
         violated(
             CAUGHT_UP,
             now,
             name(server)
                 + " votes from now on and lacks entry "
-                + lastOldIndex
+                + lastIndexCommittedLongAgo
                 + ", committed long ago");
       }
     }
   }
 
+  /** Measures the time from the start of a server's catch-up to its becoming a voter. */
   private void recordCatchUp(long now, int node, RaftState earlier, RaftState state) {
     if (earlier.joining().isEmpty() && state.joining().isPresent()) {
       joinStartsByLeader.put(node, now);
     } else if (earlier.joining().isPresent() && state.joining().isEmpty()) {
       int server = earlier.joining().get().server();
+      // A catch-up that the leader gave up is not measured.
       if (state.log().voters().has(server) && joinStartsByLeader.containsKey(node)) {
         catchUps.add(now - joinStartsByLeader.get(node));
       }
     }
   }
 
+  /**
+   * Whether a server lacks the committed entry at an index. A snapshot holds only committed ones.
+   */
   private boolean lacks(int server, int index) {
     Log log = logsByNode.get(server);
     return log == null
@@ -228,6 +267,7 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
 
   private void checkCommits(long now, int node, int previousCommit, RaftState state) {
     for (int index = previousCommit + 1; index <= state.commit(); index++) {
+      // Entries that came in a snapshot cannot be compared one by one.
       if (index <= state.log().snapshot().index()) {
         continue;
       }
@@ -252,6 +292,6 @@ public final class RaftChecks extends InvariantChecks<RaftMessage> {
   }
 
   private String name(int node) {
-    return names.get(node);
+    return serverNames.get(node);
   }
 }

@@ -23,12 +23,16 @@ import java.util.Set;
 /** A replicated store on Raft, with clients that read and write. */
 @AutoService(Experiment.class)
 public final class RaftExperiment implements Experiment {
+
+  /** The name of the property that no acknowledged write is lost. */
   private static final String DURABLE = "durability";
 
   /** How long a run continues without faults, so that the cluster can recover. */
   private static final long SETTLE_TIME = 5 * ExperimentPlan.SECOND;
 
   private static final long THINK_TIME = 20 * ExperimentPlan.MILLI;
+
+  /** The number of data items that clients read and write. */
   private static final int ITEMS = 3;
 
   private static final ProtocolMetadata METADATA =
@@ -69,6 +73,7 @@ public final class RaftExperiment implements Experiment {
               ProtocolParameter.count("snapshot-every", 100),
               ProtocolParameter.count("batch", 64),
               ProtocolParameter.time("change-members-every", 0)),
+          // Raft does not tolerate a server that comes back with an empty disk.
           ProtocolMetadata.allBut(FaultKind.WIPE));
 
   @Override
@@ -88,6 +93,7 @@ public final class RaftExperiment implements Experiment {
     if (!configuration.isOn("pre-vote")) {
       options = options.withoutPreVote();
     }
+    // The run may use a mutant, a variant that lacks one safety mechanism.
     return configuration.lacking(RaftMutant.class).map(options::withMutant).orElse(options);
   }
 
@@ -111,9 +117,11 @@ public final class RaftExperiment implements Experiment {
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
+    // Clients have other types of state.
     if (!(before instanceof RaftState earlier) || !(after instanceof RaftState state)) {
       return Optional.empty();
     }
+    // Only a change of role or term is worth a line in the trace.
     if (state.role() == earlier.role() && state.term() == earlier.term()) {
       return Optional.empty();
     }
@@ -131,6 +139,7 @@ public final class RaftExperiment implements Experiment {
     RaftOptions options = options(configuration);
     List<Protocol<?, RaftMessage>> nodes = new ArrayList<>();
     nodes.addAll(PreparedRun.equal(configuration.nodes(), new Raft(options)));
+    // An interval of 0 means that the members never change.
     long changeInterval = configuration.number("change-members-every");
     for (int client = 0; client < configuration.clients(); client++) {
       nodes.add(
@@ -144,18 +153,19 @@ public final class RaftExperiment implements Experiment {
                   options.electionLeast(),
                   configuration.duration()));
     }
-    RaftChecks checks = new RaftChecks(configuration.nodeNames(), 2 * options.electionMost());
+    RaftChecks checks =
+        new RaftChecks(configuration.nodeNames(), /* lagMaxNanos= */ 2 * options.electionMost());
     return new PreparedRun<>(
         nodes,
         checks,
         SETTLE_TIME,
-        ending -> {
-          ending.checkLinearizable();
-          int lost = countLostWrites(ending.journal(), checks);
+        finalChecks -> {
+          finalChecks.checkLinearizable();
+          int lost = countLostWrites(finalChecks.journal(), checks);
           if (lost > 0) {
-            ending.violated(DURABLE, lost + " acknowledged writes are in no committed entry");
+            finalChecks.violated(DURABLE, lost + " acknowledged writes are in no committed entry");
           }
-          ending.measureClients();
+          finalChecks.measureClients();
           measure(checks, changeInterval > 0);
         });
   }
@@ -169,6 +179,7 @@ public final class RaftExperiment implements Experiment {
     }
     int lost = 0;
     for (int i = 0; i < journal.size(); i++) {
+      // END_WRITE is the response to a write. Written values are unique, so they identify it.
       boolean acknowledged = journal.edge(i) == ClientJournal.Edge.END_WRITE;
       lost += acknowledged && !committedValues.contains(journal.value(i)) ? 1 : 0;
     }

@@ -13,8 +13,10 @@ import java.util.Optional;
  * @param electionMost the maximum election timeout
  * @param heartbeat the heartbeat interval
  * @param isTrying whether pre-vote is on; a server with a live leader then refuses to vote
- * @param snapshotEvery entries until the next snapshot
- * @param batch entries that one message carries at most
+ * @param snapshotEvery the number of entries between two snapshots
+ * @param batch the most entries that one message carries
+ * @param mutant the safety mechanism that is switched off to show its effect; empty for correct
+ *     Raft
  */
 public record RaftOptions(
     int servers,
@@ -56,9 +58,17 @@ public record RaftOptions(
 
   /** Timeouts of the thesis for a local network: 150 to 300 ms. */
   public static RaftOptions of(int servers) {
-    long milli = 1_000_000;
+    long nanosPerMilli = 1_000_000;
     return new RaftOptions(
-        servers, servers, 150 * milli, 300 * milli, 50 * milli, true, 100, 64, Optional.empty());
+        servers,
+        servers,
+        150 * nanosPerMilli,
+        300 * nanosPerMilli,
+        50 * nanosPerMilli,
+        /* isTrying= */ true,
+        /* snapshotEvery= */ 100,
+        /* batch= */ 64,
+        /* mutant= */ Optional.empty());
   }
 
   /** A copy with other timeouts. */
@@ -75,7 +85,7 @@ public record RaftOptions(
         electionLeast,
         electionMost,
         heartbeat,
-        false,
+        /* isTrying= */ false,
         snapshotEvery,
         batch,
         mutant);

@@ -4,16 +4,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of a server. Term, vote and log are persistent.
+ * The state of a Raft server. Term, vote and log are persistent.
  *
- * @param votedFor a server, or {@link #NOBODY}
- * @param leader of this term as far as known, or {@link #NOBODY}
+ * @param self the number of this server
+ * @param votedFor the server that it voted for in this term, or {@link #NOBODY}
+ * @param leader the leader of this term as far as known, or {@link #NOBODY}
+ * @param commit the index of the last entry that is known to be committed
+ * @param store the state machine, to which committed entries are applied
  * @param heardAt when the leader was last heard, by the clock of this server
  * @param yes the servers that voted for this candidate, as bits
- * @param progress of each server, on a leader
- * @param round of heartbeats, on a leader
- * @param reads pending reads, on a leader
- * @param joining the server that is catching up to become a voter, on a leader
+ * @param progress on a leader, how far each server has replicated the log
+ * @param round on a leader, the number of its latest heartbeat
+ * @param reads on a leader, the pending reads
+ * @param joining on a leader, the server that is catching up to become a voter
  */
 public record RaftState(
     int self,
@@ -58,10 +61,13 @@ public record RaftState(
   public record Progress(int next, int match, int round, long heardAt) {}
 
   /**
-   * A read that waits.
+   * A read that waits until the leader has confirmed its leadership.
    *
-   * @param index the state machine has to contain this
-   * @param round a majority has to answer this heartbeat
+   * @param client the node that asked
+   * @param serial the sequence number of its request
+   * @param item the key to read
+   * @param index the log index that the state machine must have applied
+   * @param round the heartbeat that a majority must answer
    */
   public record PendingRead(int client, int serial, int item, int index, int round) {}
 

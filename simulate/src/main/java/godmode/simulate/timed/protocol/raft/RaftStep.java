@@ -10,28 +10,56 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 
-/** One step: a copy of the state that may change until {@link #end}. */
+/**
+ * The handling of one message or timer by a Raft server: a copy of its state that may change until
+ * {@link #end}. A {@link RaftMutant} switches off one safety mechanism, to show what it prevents.
+ */
 final class RaftStep {
   final RaftOptions options;
+
+  /** Sends messages, sets timers and flushes the disk in the simulation. */
   final Outbox<RaftMessage> out;
+
   final Election election;
   final Replication replication;
   final ClientRequestHandling requests;
   final MembershipChanges membership;
 
+  /** The number of this server. */
   final int self;
+
   int term;
+
+  /** The server that this one voted for in this term, or {@link RaftState#NOBODY}. */
   int votedFor;
+
   Log log;
   Role role;
+
+  /** The leader of this term as far as known, or {@link RaftState#NOBODY}. */
   int leader;
+
+  /** The index of the last entry that is known to be committed. */
   int commit;
+
   KeyValueStateMachine store;
+
+  /** When the leader was last heard, by the clock of this server. */
   long heardAt;
+
+  /** The servers that voted for this candidate, as bits. */
   long yes;
+
+  /** On a leader, how far each server has replicated the log. */
   List<Progress> progress;
+
+  /** On a leader, the number of its latest heartbeat. */
   int round;
+
+  /** On a leader, the reads that wait for its leadership to be confirmed. */
   List<PendingRead> reads;
+
+  /** On a leader, the server that is catching up to become a voter. */
   Optional<Joining> joining;
 
   RaftStep(RaftOptions options, RaftState state, Outbox<RaftMessage> out) {
@@ -51,6 +79,7 @@ final class RaftStep {
     this.store = state.store();
     this.heardAt = state.heardAt();
     this.yes = state.yes();
+    // Only a leader uses and changes these lists.
     boolean isLeader = state.isLeader();
     this.progress = isLeader ? new ArrayList<>(state.progress()) : List.of();
     this.round = state.round();
@@ -87,6 +116,7 @@ final class RaftStep {
     }
   }
 
+  /** Sends a message to all other voters. */
   void toAll(RaftMessage message) {
     for (int server = 0; server < options.servers(); server++) {
       if (server != self && log.voters().has(server)) {
@@ -103,10 +133,11 @@ final class RaftStep {
       leader = RaftState.NOBODY;
       flush();
     }
+    // A leader that steps down drops its duties, and needs an election timer again.
     if (role == Role.LEADER) {
       out.cancelTimer(Raft.HEARTBEAT);
       out.cancelTimer(Raft.CHECK);
-      membership.end(false);
+      membership.end(/* isAdded= */ false);
       progress = List.of();
       reads = List.of();
       leader = RaftState.NOBODY;

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 
 /**
- * The set of voters. While a change of more than one server is in progress, both the old and the
- * new voters must agree (joint consensus; thesis, section 4.3).
+ * The set of Raft voters. While a change of more than one server is in progress, both the old and
+ * the new voters must agree (joint consensus; Ongaro's thesis, section 4.3).
  *
- * @param now servers, each once
+ * @param now the numbers of the current voters, each once; the new ones in a joint configuration
  * @param before the old ones in a joint configuration; else empty
  */
 public record VoterConfiguration(List<Integer> now, List<Integer> before) {
   /** More than half. */
-  public static final IntUnaryOperator MAJORITY = n -> n / 2 + 1;
+  public static final IntUnaryOperator MAJORITY = voterCount -> voterCount / 2 + 1;
 
   /** What the votes so far decide. */
   public enum Result {
@@ -40,9 +40,9 @@ public record VoterConfiguration(List<Integer> now, List<Integer> before) {
   /**
    * The result of an election.
    *
-   * @param yes servers that voted for it, as bits
-   * @param no servers that refused, as bits
-   * @param needed votes of this many servers; of none, nothing is needed
+   * @param yes the servers that voted for the candidate, as bits
+   * @param no the servers that refused, as bits
+   * @param needed maps the number of voters to the number of votes that win
    */
   public Result result(long yes, long no, IntUnaryOperator needed) {
     Result ofNewVoters = result(now, yes, no, needed);
@@ -54,26 +54,28 @@ public record VoterConfiguration(List<Integer> now, List<Integer> before) {
   }
 
   private static Result result(List<Integer> voters, long yes, long no, IntUnaryOperator needed) {
+    // Outside a joint configuration there are no old voters, and they must not block the result.
     if (voters.isEmpty()) {
       return Result.WON;
     }
     int granted = 0;
-    int missing = 0;
+    int undecided = 0;
     for (int voter : voters) {
       granted += (int) (yes >>> voter & 1);
-      missing += (yes >>> voter & 1) == 0 && (no >>> voter & 1) == 0 ? 1 : 0;
+      undecided += (yes >>> voter & 1) == 0 && (no >>> voter & 1) == 0 ? 1 : 0;
     }
     int neededVotes = needed.applyAsInt(voters.size());
     if (granted >= neededVotes) {
       return Result.WON;
     }
-    return granted + missing >= neededVotes ? Result.PENDING : Result.LOST;
+    return granted + undecided >= neededVotes ? Result.PENDING : Result.LOST;
   }
 
   /**
    * The highest index that enough voters have.
    *
-   * @param match the highest index that each server is known to have; 0 for nothing
+   * @param match maps a server to the highest index that it is known to have; 0 for nothing
+   * @param needed maps the number of voters to the size of a quorum
    * @return {@link Integer#MAX_VALUE} where nobody votes
    */
   public int committed(IntUnaryOperator match, IntUnaryOperator needed) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * Orchestrates sagas: node {@code i} runs step {@code i}, starting at 1. If a step is rejected, the
  * earlier ones are compensated in reverse order.
  *
- * @param steps of a saga
+ * @param steps the number of steps in a saga
  * @param every the interval between sagas, in nanoseconds
  * @param retry the delay before a command is resent
  * @param until the time after which it starts no saga
@@ -25,13 +25,19 @@ public record Orchestrator(
   private static final int NEXT_SAGA_TIMER = 0;
   private static final int RETRY_TIMER = 1;
 
-  /** A step that is under way. */
+  /**
+   * A step that is under way.
+   *
+   * @param step the number of the step, which is also that of its node
+   * @param isForward true if the step is being run, false if it is being compensated
+   */
   public record Progress(int step, boolean isForward) {}
 
   /**
    * Its state. All of it is persistent.
    *
-   * @param open sagas by number
+   * @param last the number of the latest saga that it started
+   * @param open the current step of each unfinished saga, by the saga's number
    */
   public record State(int last, Map<Integer, Progress> open) {
     public State {
@@ -40,64 +46,74 @@ public record Orchestrator(
   }
 
   @Override
-  public State start(int self, Outbox<SagaMessage> out) {
-    out.setTimer(NEXT_SAGA_TIMER, every, every);
-    out.setTimer(RETRY_TIMER, retry, retry);
+  public State start(int self, Outbox<SagaMessage> outbox) {
+    outbox.setTimer(NEXT_SAGA_TIMER, every, every);
+    outbox.setTimer(RETRY_TIMER, retry, retry);
     return new State(0, Map.of());
   }
 
   @Override
-  public State restart(State disk, int self, Outbox<SagaMessage> out) {
-    start(self, out);
-    return remembers ? disk : new State(disk.last, Map.of());
+  public State restart(State persisted, int self, Outbox<SagaMessage> outbox) {
+    start(self, outbox);
+    return remembers ? persisted : new State(persisted.last, Map.of());
   }
 
-  private static void sendCommand(int saga, Progress progress, Outbox<SagaMessage> out) {
-    out.send(progress.step(), progress.isForward() ? new Do(saga) : new Undo(saga));
+  private static void sendCommand(int sagaNumber, Progress progress, Outbox<SagaMessage> outbox) {
+    outbox.send(progress.step(), progress.isForward() ? new Do(sagaNumber) : new Undo(sagaNumber));
   }
 
   @Override
-  public State expire(State state, int timer, Outbox<SagaMessage> out) {
+  public State expire(State state, int timer, Outbox<SagaMessage> outbox) {
     if (timer == RETRY_TIMER) {
-      out.setTimer(RETRY_TIMER, retry, retry);
-      state.open.forEach((saga, progress) -> sendCommand(saga, progress, out));
+      outbox.setTimer(RETRY_TIMER, retry, retry);
+      state.open.forEach((sagaNumber, progress) -> sendCommand(sagaNumber, progress, outbox));
       return state;
     }
-    if (out.clock() >= until) {
+    if (outbox.clock() >= until) {
       return state;
     }
-    out.setTimer(NEXT_SAGA_TIMER, every, every);
-    return moveSaga(state.last + 1, state, state.last + 1, new Progress(1, true), out);
+    outbox.setTimer(NEXT_SAGA_TIMER, every, every);
+    return moveSaga(
+        state.last + 1,
+        state,
+        state.last + 1,
+        new Progress(/* step= */ 1, /* isForward= */ true),
+        outbox);
   }
 
   private State moveSaga(
-      int lastSaga, State state, int saga, Progress next, Outbox<SagaMessage> out) {
+      int lastSaga, State state, int sagaNumber, Progress next, Outbox<SagaMessage> outbox) {
     Map<Integer, Progress> open = new TreeMap<>(state.open);
     // The saga ends when all is undone or done, or when it should be undone and cannot be.
     if (next.step() < 1 || next.step() > steps || !(next.isForward() || compensates)) {
-      open.remove(saga);
+      open.remove(sagaNumber);
     } else {
-      open.put(saga, next);
-      sendCommand(saga, next, out);
+      open.put(sagaNumber, next);
+      sendCommand(sagaNumber, next, outbox);
     }
-    out.flush();
+    outbox.flush();
     return new State(lastSaga, open);
   }
 
   @Override
-  public State receive(State state, int from, SagaMessage message, Outbox<SagaMessage> out) {
+  public State receive(
+      State state, int senderStep, SagaMessage message, Outbox<SagaMessage> outbox) {
     if (!(message instanceof Answer answer)) {
       return state;
     }
     Progress progress = state.open.get(answer.saga());
     // A resent command can be answered twice, so only the awaited answer counts.
-    if (progress == null || progress.step() != from || progress.isForward() != answer.isDo()) {
+    if (progress == null
+        || progress.step() != senderStep
+        || progress.isForward() != answer.isDo()) {
       return state;
     }
+    // A completed step leads to the next one; a refused or compensated step, to compensating the
+    // previous one.
     Progress next =
         progress.isForward() && answer.isDone()
-            ? new Progress(from + 1, true)
-            : new Progress(from - 1, false);
-    return moveSaga(state.last, state, answer.saga(), next, out);
+            ? new Progress(senderStep + 1, /* isForward= */ true)
+            : new Progress(senderStep - 1, /* isForward= */ false);
+    return moveSaga(state.last, state, answer.saga(), next, outbox);
   }
 }

@@ -26,8 +26,12 @@ public final class SagaExperiment implements Experiment {
   /** Once faults have ended, each saga has had every effect once, or none. */
   public static final String WHOLE = "every saga has all effects once, or none";
 
+  /** How long a run continues without faults and new sagas, so that open ones can finish. */
   private static final long QUIET_PERIOD = 30 * ExperimentPlan.SECOND;
+
+  /** The names of the mutants, variants that each lack one safety mechanism. */
   private static final String NOT_IDEMPOTENT = "not-idempotent";
+
   private static final String NO_COMPENSATION = "no-compensation";
   private static final String FORGETFUL = "forgetful-orchestrator";
   private static final ProtocolMetadata METADATA =
@@ -46,6 +50,7 @@ public final class SagaExperiment implements Experiment {
               ProtocolParameter.time("every", 50 * ExperimentPlan.MILLI),
               ProtocolParameter.time("retry", 100 * ExperimentPlan.MILLI),
               ProtocolParameter.count("refusals-one-in", 10)),
+          // Sagas rely on durable state, so no node may come back with an empty disk.
           ProtocolMetadata.allBut(FaultKind.WIPE));
 
   @Override
@@ -56,6 +61,7 @@ public final class SagaExperiment implements Experiment {
   @Override
   public Optional<String> describeChange(
       ProtocolRunConfiguration configuration, Object before, Object after) {
+    // Only the participants' states show the progress of steps.
     if (before instanceof SagaParticipant.State oldState
         && after instanceof SagaParticipant.State newState) {
       for (Map.Entry<Integer, SagaParticipant.Phase> sagaPhase : newState.phases().entrySet()) {
@@ -76,14 +82,15 @@ public final class SagaExperiment implements Experiment {
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
     boolean isOrchestrated = configuration.isOn("orchestrated");
     long sagaInterval = configuration.number("every");
-    long retry = configuration.number("retry");
+    long retryDelay = configuration.number("retry");
     int refusalsOneIn = configuration.count("refusals-one-in");
-    if (configuration.nodes() < 2 || sagaInterval < 1 || retry < 1 || refusalsOneIn < 1) {
+    if (configuration.nodes() < 2 || sagaInterval < 1 || retryDelay < 1 || refusalsOneIn < 1) {
       throw new IllegalArgumentException(
           "it takes two nodes: one that begins sagas and one for each step; every, retry and"
               + " refusals-one-in are above 0");
     }
     int steps = configuration.nodes() - 1;
+    // "lacks" tells whether the run uses the mutant of that name.
     boolean compensates = !configuration.lacks(NO_COMPENSATION);
     List<Protocol<?, SagaMessage>> nodes = new ArrayList<>();
     nodes.add(
@@ -91,9 +98,9 @@ public final class SagaExperiment implements Experiment {
             ? new Orchestrator(
                 steps,
                 sagaInterval,
-                retry,
+                retryDelay,
                 configuration.duration(),
-                !configuration.lacks(FORGETFUL),
+                /* remembers= */ !configuration.lacks(FORGETFUL),
                 compensates)
             : new SagaInitiator(sagaInterval, configuration.duration()));
     nodes.addAll(
@@ -102,37 +109,38 @@ public final class SagaExperiment implements Experiment {
             new SagaParticipant(
                 steps,
                 refusalsOneIn,
-                retry,
-                !isOrchestrated,
-                !configuration.lacks(NOT_IDEMPOTENT),
+                retryDelay,
+                /* handsOn= */ !isOrchestrated,
+                /* notices= */ !configuration.lacks(NOT_IDEMPOTENT),
                 compensates)));
     return new PreparedRun<>(nodes, new InvariantChecks<>(), QUIET_PERIOD, SagaExperiment::judge);
   }
 
-  private static void judge(EndOfRunChecks<SagaMessage> ending) {
-    Map<Integer, List<Integer>> effects =
-        effects(ending.states(SagaParticipant.State.class).values());
+  private static void judge(EndOfRunChecks<SagaMessage> finalChecks) {
+    Map<Integer, List<Integer>> effectCountsBySaga =
+        effects(finalChecks.states(SagaParticipant.State.class).values());
     int completeSagas = 0;
-    for (Map.Entry<Integer, List<Integer>> saga : effects.entrySet()) {
+    for (Map.Entry<Integer, List<Integer>> saga : effectCountsBySaga.entrySet()) {
       List<Integer> distinctCounts = saga.getValue().stream().distinct().toList();
       completeSagas += distinctCounts.equals(List.of(1)) ? 1 : 0;
       // Every step must have had its effect exactly once, or every step not at all.
       if (!distinctCounts.equals(List.of(1)) && !distinctCounts.equals(List.of(0))) {
-        ending.violated(WHOLE, "saga " + saga.getKey() + " has effects " + saga.getValue());
+        finalChecks.violated(WHOLE, "saga " + saga.getKey() + " has effects " + saga.getValue());
       }
     }
-    ending
+    finalChecks
         .measures()
         .add(Metric.count("sagas with all effects"), completeSagas)
-        .add(Metric.count("sagas without effects"), effects.size() - completeSagas);
+        .add(Metric.count("sagas without effects"), effectCountsBySaga.size() - completeSagas);
   }
 
   /** How often each step has had its effect, by saga. */
-  private static Map<Integer, List<Integer>> effects(Collection<SagaParticipant.State> steps) {
+  private static Map<Integer, List<Integer>> effects(
+      Collection<SagaParticipant.State> participants) {
     Map<Integer, List<Integer>> countsBySaga = new TreeMap<>();
-    steps.forEach(
+    participants.forEach(
         step -> step.effects().keySet().forEach(saga -> countsBySaga.put(saga, new ArrayList<>())));
-    steps.forEach(
+    participants.forEach(
         step ->
             countsBySaga.forEach(
                 (saga, counts) -> counts.add(step.effects().getOrDefault(saga, 0))));
