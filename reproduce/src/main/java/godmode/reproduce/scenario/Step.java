@@ -2,7 +2,11 @@ package godmode.reproduce.scenario;
 
 /** One step of a scenario. Steps wait for conditions, never for a fixed time. */
 public enum Step {
-  /** Writes until 100 writes are acknowledged, or none is for the length of the patience. */
+
+  /**
+   * Writes until 100 writes are acknowledged, or until none has been acknowledged within the time
+   * limit.
+   */
   WRITE,
   /** Tries the scenario's number of writes, each once. */
   FILL,
