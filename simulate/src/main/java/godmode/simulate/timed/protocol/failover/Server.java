@@ -26,14 +26,20 @@ import java.util.TreeMap;
  */
 public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     implements Protocol<Server.State, FailoverMessage> {
+
+  /** The view before the first announcement: number 0, no primary and no members. */
   private static final View NO_VIEW = new View(0, -1, List.of());
 
   /**
-   * Its state. Persistent: values, index and view.
+   * The state of a server. Only the values, the index and the view survive a crash.
    *
-   * @param index of the last change; -1 until the first copy of a view
-   * @param acked by member: the index it has, on a primary
-   * @param waiting requests, on a primary
+   * @param self the node number of this server
+   * @param view the latest view that it knows
+   * @param index the number of the last change; -1 on a backup until the primary of its view has
+   *     sent it the data
+   * @param values the value of each item
+   * @param acked on a primary, the highest index that each member has acknowledged
+   * @param waiting on a primary, the requests that are not answered yet
    */
   public record State(
       int self,
@@ -53,11 +59,17 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     }
   }
 
-  /** A request that waits until all members have the change with this index. */
+  /**
+   * A request that waits until all members have the change with this index.
+   *
+   * @param serial the client's number for the request
+   * @param value the value that was read or written, for the reply
+   */
   public record Waiting(int client, int serial, int value, long index) {}
 
   @Override
   public State start(int self, Outbox<FailoverMessage> out) {
+    // The only timer, number 0, sends heartbeats. It fires between the two delays.
     out.setTimer(0, 0, heartbeat);
     return new State(self, NO_VIEW, 0, Map.of(), Map.of(), List.of());
   }
@@ -71,6 +83,8 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
   @Override
   public State expire(State state, int timer, Outbox<FailoverMessage> out) {
     out.setTimer(0, heartbeat, heartbeat);
+    // A primary reports whether all members have acknowledged data of its view, so that the monitor
+    // knows which of them it can promote.
     out.send(monitor, new Beat(state.view.number(), state.leads() && isSettled(state, 0)));
     if (state.leads()) {
       sendCopies(state, out);
@@ -78,6 +92,7 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     return state;
   }
 
+  /** Whether every member of the view has the change with this index; the primary always has. */
   private static boolean isSettled(State state, long index) {
     for (int member : state.view.members()) {
       boolean hasIndex = member == state.self || state.acked.getOrDefault(member, -1L) >= index;
@@ -120,6 +135,7 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
   }
 
   private State enterView(State state, View view, Outbox<FailoverMessage> out) {
+    // A flush makes the state after this step survive a crash.
     out.flush();
     boolean isPrimary = view.primary() == state.self;
     long index =
@@ -133,10 +149,12 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
 
   private State onCopy(State state, int from, Copy copy, Outbox<FailoverMessage> out) {
     boolean isFromOldView = copy.view() < state.view.number();
+    // Fencing ignores a replaced primary, and a primary never takes data from another server.
     if ((isFromOldView && fences) || (!isFromOldView && state.leads())) {
       return state;
     }
     out.send(from, new Copied(copy.view(), copy.index()));
+    // Without fencing, the replaced primary gets its acknowledgment, but its data is not stored.
     if (isFromOldView) {
       return state;
     }
@@ -144,6 +162,7 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     // A copy can arrive before the monitor's announcement of its view.
     View view =
         copy.view() > state.view.number() ? new View(copy.view(), from, List.of()) : state.view;
+    // Copies can arrive out of order, and the data of a later view always replaces the own data.
     boolean isNewer = copy.index() > state.index || copy.view() > state.view.number();
     return new State(
         state.self,
@@ -154,6 +173,13 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
         List.of());
   }
 
+  /**
+   * Handles a read or a write.
+   *
+   * @param serial the client's number for the request
+   * @param change the item to write with its value; empty for a read
+   * @param value the value for the reply
+   */
   private State onRequest(
       State state,
       int client,
@@ -162,7 +188,7 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
       int value,
       Outbox<FailoverMessage> out) {
     if (!state.leads()) {
-      out.send(client, new Reply(serial, false, 0));
+      out.send(client, new Reply(serial, /* isDone= */ false, /* value= */ 0));
       return state;
     }
     Map<Integer, Integer> values = new TreeMap<>(state.values);
@@ -176,6 +202,7 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
   }
 
   private State onCopied(State state, int from, Copied copied, Outbox<FailoverMessage> out) {
+    // Only the primary counts acknowledgments, and only those of its current view.
     if (!state.leads() || copied.view() != state.view.number()) {
       return state;
     }
@@ -189,7 +216,8 @@ public record Server(int monitor, long heartbeat, boolean waits, boolean fences)
     List<Waiting> stillWaiting = new ArrayList<>();
     for (Waiting request : state.waiting) {
       if (!waits || isSettled(state, request.index())) {
-        out.send(request.client(), new Reply(request.serial(), true, request.value()));
+        out.send(
+            request.client(), new Reply(request.serial(), /* isDone= */ true, request.value()));
       } else {
         stillWaiting.add(request);
       }

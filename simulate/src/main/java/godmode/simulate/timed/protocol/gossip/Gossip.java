@@ -13,8 +13,9 @@ import java.util.TreeSet;
  *
  * @param nodes the number of nodes
  * @param every the gossip interval, in nanoseconds
- * @param fanout how many others
- * @param threshold of phi
+ * @param fanout the number of random peers that a node picks in each round
+ * @param threshold the suspicion level (phi of the accrual failure detector) above which a node is
+ *     suspected
  * @param forgives whether a new heartbeat clears a suspicion
  * @param relays whether it forwards the counts of other nodes
  */
@@ -55,6 +56,7 @@ public record Gossip(
 
   @Override
   public State start(int self, Outbox<Counts> out) {
+    // The only timer, number 0, starts each round of gossip. It fires between the two delays.
     out.setTimer(0, 0, every);
     return new State(self, Map.of(self, 1L), Map.of(), List.of());
   }

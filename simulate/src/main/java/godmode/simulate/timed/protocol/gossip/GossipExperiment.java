@@ -70,13 +70,17 @@ public final class GossipExperiment implements Experiment {
     return Optional.empty();
   }
 
-  /** Records the detection time of crashes and the number of false suspicions. */
+  /**
+   * Records the detection time of crashes and the number of false suspicions. A node that is
+   * suspected without having crashed counts as a false suspicion.
+   */
   private static final class Suspicions extends InvariantChecks<Gossip.Counts> {
     private final Map<Integer, Long> crashTimeByNode = new HashMap<>();
     private long falseSuspicions;
 
     @Override
     public void fault(long now, Fault fault, boolean begins) {
+      // A fault is reported when it begins and when it ends.
       if (fault instanceof Fault.Crash crash && begins) {
         crashTimeByNode.putIfAbsent(crash.node(), now);
       }
@@ -108,20 +112,21 @@ public final class GossipExperiment implements Experiment {
 
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
-    long every = configuration.number("every");
+    long intervalNanos = configuration.number("every");
     int fanout = configuration.count("fanout");
-    long phi = configuration.number("phi");
-    if (every < 1 || fanout < 1 || phi < 1) {
+    long phiThreshold = configuration.number("phi");
+    if (intervalNanos < 1 || fanout < 1 || phiThreshold < 1) {
       throw new IllegalArgumentException("every, fanout and phi are above 0");
     }
+    // A mutant is a variant without one safety mechanism; lacks() tells whether it is selected.
     Gossip gossip =
         new Gossip(
             configuration.nodes(),
-            every,
+            intervalNanos,
             fanout,
-            phi,
-            !configuration.lacks(UNFORGIVING),
-            !configuration.lacks(NO_RELAY));
+            phiThreshold,
+            /* forgives= */ !configuration.lacks(UNFORGIVING),
+            /* relays= */ !configuration.lacks(NO_RELAY));
     Suspicions suspicions = new Suspicions();
     return new PreparedRun<>(
         PreparedRun.equal(configuration.nodes(), gossip),
@@ -141,6 +146,7 @@ public final class GossipExperiment implements Experiment {
         boolean isSuspected = entry.getValue().suspects().contains(other);
         boolean hasHeardOf = entry.getValue().heard().containsKey(other);
         String pair = configuration.name(node) + " and " + configuration.name(other);
+        // A running node must be known to all others and not be suspected by them.
         if (other != node && ending.isUp(other) && (isSuspected || !hasHeardOf)) {
           ending.violated(ACCURATE, pair + ": the second runs, and the first knows not");
           return;

@@ -5,7 +5,11 @@ import godmode.simulate.timed.kernel.Protocol;
 import godmode.simulate.timed.protocol.lock.LockMessage.Write;
 import godmode.simulate.timed.protocol.lock.LockMessage.Wrote;
 
-/** The store that the lock protects. It rejects a token lower than one it has seen. */
+/**
+ * The store that the lock protects. It rejects a token lower than one it has seen. {@code
+ * options.lacks} tells whether the run deliberately removes a safety mechanism, to show what that
+ * mechanism prevents.
+ */
 record GuardedStore(LockOptions options) implements Protocol<GuardedStore.State, LockMessage> {
 
   /**
@@ -39,6 +43,7 @@ record GuardedStore(LockOptions options) implements Protocol<GuardedStore.State,
     if (!isAccepted) {
       return new State(state.last, state.highest, state.accepted, state.refused + 1);
     }
+    // The forgetful variant skips the fsync, so a crash can erase the highest token.
     if (!options.lacks(LockMutant.FORGETFUL_STORE)) {
       out.flush();
     }

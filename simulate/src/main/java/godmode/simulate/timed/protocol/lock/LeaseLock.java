@@ -16,11 +16,11 @@ record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockM
   private static final int LEASE_TIMER = 0;
 
   /**
-   * What it knows; all of it is on its disk before a grant leaves.
+   * The state of the lock service; all of it is on its disk before a grant is sent.
    *
-   * @param token of the last grant
-   * @param holder who has the lock, or nobody
-   * @param request of the holder that was granted
+   * @param token the fencing token of the last grant
+   * @param holder the node that has the lock, or {@code NOBODY}
+   * @param request the holder's number for the request that was granted
    */
   record State(long token, int holder, int request) {
     State free() {
@@ -36,6 +36,7 @@ record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockM
   /** The holder may still rely on the lock, for at most one lease. */
   @Override
   public State restart(State disk, int self, Outbox<LockMessage> out) {
+    // HASTY_SERVICE is a deliberately unsafe variant that frees the lock on every restart.
     if (disk.holder == NOBODY || options.lacks(LockMutant.HASTY_SERVICE)) {
       return disk.free();
     }
@@ -52,6 +53,7 @@ record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockM
       }
       return state.holder == NOBODY ? grant(state, from, acquire.request(), out) : state;
     }
+    // A late release of an earlier grant must not free the lock of the current holder.
     if (message instanceof Release release && release.token() == state.token) {
       out.cancelTimer(LEASE_TIMER);
       return state.free();
@@ -60,6 +62,7 @@ record LeaseLock(LockOptions options) implements Protocol<LeaseLock.State, LockM
   }
 
   private State grant(State state, int to, int request, Outbox<LockMessage> out) {
+    // FORGOTTEN_GRANT is a deliberately unsafe variant that does not write the grant to disk.
     if (!options.lacks(LockMutant.FORGOTTEN_GRANT)) {
       out.flush();
     }

@@ -20,8 +20,13 @@ final class LockChecks extends InvariantChecks<LockMessage> {
   static final String ALONE = "one holder at a time";
 
   private final List<String> nodeNames;
+
+  /** The latest state of each node that competes for the lock, by node number. */
   private final Map<Integer, LockHolder.State> holders = new TreeMap<>();
+
+  /** The node and request that each fencing token was first granted to, as text. */
   private final Map<Long, String> ownersByToken = new HashMap<>();
+
   private boolean areClocksAccurate = true;
   private long highestWrittenToken;
   private long acceptedWrites;
@@ -42,6 +47,7 @@ final class LockChecks extends InvariantChecks<LockMessage> {
   @Override
   public void fault(long now, Fault fault, boolean begins) {
     areClocksAccurate &= !(fault instanceof Fault.Clock);
+    // A crashed node no longer believes that it holds the lock.
     if (begins && fault instanceof Fault.Crash crash) {
       holders.remove(crash.node());
     }
@@ -53,6 +59,7 @@ final class LockChecks extends InvariantChecks<LockMessage> {
         && after instanceof GuardedStore.State newState) {
       rejectedWrites += newState.refused() - oldState.refused();
       acceptedWrites += newState.accepted() - oldState.accepted();
+      // The store accepted a write in this step, and last() is the fencing token of that write.
       if (newState.accepted() > oldState.accepted()) {
         checkWrite(now, newState.last());
       }
@@ -85,6 +92,8 @@ final class LockChecks extends InvariantChecks<LockMessage> {
           now,
           "token " + holder.token() + " has " + owner + ", and had " + earlierOwner);
     }
+    // Leases exclude each other only with accurate clocks. holds() tells whether the node believes
+    // that its lease is still running.
     if (areClocksAccurate && holder.holds(now)) {
       holders.forEach(
           (otherNode, state) -> {

@@ -50,12 +50,15 @@ public final class LockExperiment implements Experiment {
       ProtocolRunConfiguration configuration, Object before, Object after) {
     if (before instanceof LeaseLock.State oldState
         && after instanceof LeaseLock.State newState
+        // Each grant increases the token.
         && oldState.token() != newState.token()) {
       return Optional.of("(the lock) is granted with token " + newState.token());
     }
     if (before instanceof GuardedStore.State oldState
         && after instanceof GuardedStore.State newState
         && !oldState.equals(newState)) {
+      // The store changes only when it accepts or rejects a write; last() is the token of the last
+      // accepted one.
       return Optional.of(
           newState.refused() > oldState.refused()
               ? "(the store) rejects a write"
@@ -67,8 +70,8 @@ public final class LockExperiment implements Experiment {
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
     // The nodes before the first holder are the lock service and the store.
-    int holders = configuration.nodes() - LockOptions.HOLDERS;
-    if (holders < 1) {
+    int holderCount = configuration.nodes() - LockOptions.HOLDERS;
+    if (holderCount < 1) {
       throw new IllegalArgumentException(
           "lock needs 3 nodes at least, a lock, a store and a holder; there are "
               + configuration.nodes());
@@ -84,7 +87,7 @@ public final class LockExperiment implements Experiment {
     List<Protocol<?, LockMessage>> nodes = new ArrayList<>();
     nodes.add(new LeaseLock(options));
     nodes.add(new GuardedStore(options));
-    nodes.addAll(PreparedRun.equal(holders, new LockHolder(options)));
+    nodes.addAll(PreparedRun.equal(holderCount, new LockHolder(options)));
     LockChecks checks = new LockChecks(configuration.nodeNames());
     return new PreparedRun<>(nodes, checks, ExperimentPlan.SECOND, ending -> checks.measure());
   }

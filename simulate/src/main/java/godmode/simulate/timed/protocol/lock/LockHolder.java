@@ -32,9 +32,9 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
   /**
    * The state of a holder; none of it outlives a crash.
    *
-   * @param request the number of what it asked for
+   * @param request the random number that identifies its request for the lock
    * @param asked when it first asked, by its own clock
-   * @param token of its grant
+   * @param token the fencing token of its grant; 0 before the grant
    * @param ends when its lease ends, by its own clock
    */
   record State(Phase phase, int request, long asked, long token, long ends) {
@@ -60,6 +60,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
   }
 
   private State rest(Outbox<LockMessage> out) {
+    // A timer fires between its two delays, so pauses() is the mean time between two turns.
     out.setTimer(PHASE_TIMER, 0, 2 * options.pauses());
     return new State(Phase.RESTS, 0, 0, 0, 0);
   }
@@ -69,6 +70,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
     boolean isAsking = state.phase == Phase.ASKS;
     if (isAsking && message instanceof Granted grant && grant.request() == state.request) {
       // Counting from the request is safe, because the service started the lease later than that.
+      // The deliberately unsafe variant LATE_COUNT counts from the arrival of the grant instead.
       long leaseStart = options.lacks(LockMutant.LATE_COUNT) ? out.clock() : state.asked;
       out.setTimer(PHASE_TIMER, options.work() / 2, options.work());
       long leaseEnd = leaseStart + options.lease();
@@ -82,6 +84,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
 
   @Override
   public State expire(State state, int timer, Outbox<LockMessage> out) {
+    // until() is the time after which no turn starts, so that the run can end.
     return switch (state.phase) {
       case RESTS -> {
         State asking = new State(Phase.ASKS, out.random(REQUESTS), out.clock(), 0, 0);
@@ -89,6 +92,7 @@ record LockHolder(LockOptions options) implements Protocol<LockHolder.State, Loc
       }
       case ASKS -> out.clock() < options.until() ? ask(state, out) : state;
       case WORKS -> {
+        // looks() makes the holder check its lease before the write, and give up if it has expired.
         if (options.looks() && !state.holds(out.clock())) {
           yield release(state, out);
         }

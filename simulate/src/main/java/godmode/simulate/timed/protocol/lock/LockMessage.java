@@ -12,7 +12,8 @@ public sealed interface LockMessage {
   /**
    * Grants the lock.
    *
-   * @param token the fencing token
+   * @param request the number of the {@link Acquire} that is granted
+   * @param token the fencing token, which grows with each grant and identifies it in later messages
    */
   record Granted(int request, long token) implements LockMessage {}
 

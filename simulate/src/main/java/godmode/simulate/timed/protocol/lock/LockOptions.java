@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param until the time after which no turn starts
  * @param looks whether a holder checks its lease on its own clock before writing; it may still
  *     pause between the check and the write
+ * @param mutant the safety mechanism that is deliberately removed; empty for the correct protocol
  */
 record LockOptions(
     long lease, long work, long pauses, long until, boolean looks, Optional<LockMutant> mutant) {

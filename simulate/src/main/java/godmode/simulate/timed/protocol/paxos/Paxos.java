@@ -44,6 +44,7 @@ public record Paxos(int nodes, int slots, long retry, Optional<PaxosMutant> muta
   @Override
   public PaxosState restart(PaxosState disk, int self, Outbox<PaxosMessage> out) {
     out.setTimer(0, retry, 2 * retry);
+    // This deliberately unsafe variant forgets what it has promised and accepted.
     boolean losesPromises = lacks(PaxosMutant.PROMISE_NOT_PERSISTED);
     return new PaxosState(
         self,
@@ -87,7 +88,12 @@ public record Paxos(int nodes, int slots, long retry, Optional<PaxosMutant> muta
     return step.end();
   }
 
-  /** A value of its own that nobody else proposes. */
+  /**
+   * Returns a value that no other node proposes.
+   *
+   * @param self the node's number, from 0
+   * @param serial counts the values that this node has proposed
+   */
   static int value(int self, int serial) {
     return (self + 1) * VALUES_PER_NODE + serial;
   }

@@ -93,11 +93,15 @@ public final class PaxosExperiment implements Experiment {
     }
   }
 
-  /** Retrying before a response can arrive only preempts other proposers. */
+  /**
+   * Returns the retry delay. Unless the user set it, it lasts at least several round trips, because
+   * retrying before a response can arrive only preempts other proposers.
+   */
   private static long retry(ProtocolRunConfiguration configuration) {
     return configuration.number("retry", RETRY_ROUND_TRIPS);
   }
 
+  /** Returns the retry delay for the summary if it was raised to suit the round-trip time. */
   @Override
   public Map<String, String> chosen(ProtocolRunConfiguration configuration) {
     return retry(configuration) == configuration.number("retry")
@@ -107,6 +111,7 @@ public final class PaxosExperiment implements Experiment {
 
   @Override
   public PreparedRun<?> createRun(ProtocolRunConfiguration configuration) {
+    // A slot is a position in the sequence of values that the nodes choose.
     int slots = configuration.count("slots");
     long retry = retry(configuration);
     if (slots < 1 || retry < 1) {

@@ -3,7 +3,10 @@ package godmode.simulate.timed.protocol.paxos;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What proposers and acceptors send each other. Ballots are numbered; each belongs to one node. */
+/**
+ * What proposers and acceptors send each other. Ballots are numbered; each belongs to one node. A
+ * slot is a position in the sequence of chosen values.
+ */
 public sealed interface PaxosMessage {
   /** A value that was accepted, and in which ballot. */
   record Accepted(int ballot, int value) {}

@@ -8,6 +8,7 @@ import java.util.TreeMap;
  * The state of a Paxos node. The fields promised, accepted and chosen are persistent. A slot is a
  * position in the sequence of chosen values.
  *
+ * @param self the number of this node
  * @param promised the highest ballot that it has heard of
  * @param accepted the value that it has accepted for each slot
  * @param chosen the value that it knows to be chosen for each slot

@@ -14,21 +14,37 @@ import java.util.TreeMap;
 
 /**
  * Handles one message or timer of a Paxos node. It works on a mutable copy of {@link PaxosState},
- * which explains the fields, and {@link #end} returns the result.
+ * and {@link #end} returns the result. A slot is a position in the sequence of chosen values, and a
+ * {@link PaxosMutant} is a variant that deliberately lacks a safety mechanism.
  */
 final class PaxosStep {
   private final Paxos paxos;
   private final Outbox<PaxosMessage> out;
   private final int self;
+
+  /** The highest ballot that this node has heard of. */
   private int promised;
+
+  /** The proposal that this node has accepted for each slot. */
   private final Map<Integer, Accepted> accepted;
+
+  /** The value that this node knows to be chosen for each slot. */
   private final Map<Integer, Integer> chosen;
+
+  /** The ballot of this node's own proposal, which the next three fields describe further. */
   private int ballot;
+
   private Phase phase;
   private int slot;
   private int value;
+
+  /** The nodes that have responded in the current phase, as a bit mask. */
   private long respondedNodes;
+
+  /** For each slot, the accepted proposal with the highest ballot that a promise has reported. */
   private Map<Integer, Accepted> reportedAccepted;
+
+  /** How many values of its own this node has proposed. */
   private int serial;
 
   PaxosStep(Paxos paxos, PaxosState state, Outbox<PaxosMessage> out) {
@@ -85,6 +101,7 @@ final class PaxosStep {
   /** Begins anew, in a ballot that is higher than all it has heard of. */
   void propose() {
     slot = firstFree();
+    // Once every slot has a value, nothing is left to propose.
     if (slot >= paxos.slots()) {
       phase = Phase.IDLE;
       return;
@@ -187,6 +204,7 @@ final class PaxosStep {
 
   void refused(Refused refused) {
     promised = Math.max(promised, refused.ballot());
+    // A refusal of an earlier ballot of this node does not end its current proposal.
     if (refused.ballot() > ballot) {
       phase = Phase.IDLE;
     }

@@ -15,6 +15,7 @@ final class MerkleTree {
   /**
    * Builds the tree.
    *
+   * @param versions the version of each item that the replica has
    * @param items how many items there can be; they are numbered from 0
    */
   MerkleTree(Map<Integer, Version> versions, int items) {
@@ -38,8 +39,8 @@ final class MerkleTree {
     }
   }
 
-  long hash(int level, int place) {
-    return levels.get(level)[place];
+  long hash(int level, int indexInLevel) {
+    return levels.get(level)[indexInLevel];
   }
 
   /** Returns the number of the level that holds the leaves. */

@@ -10,7 +10,8 @@ import godmode.simulate.timed.protocol.quorum.QuorumMessage.Put;
 /**
  * A client that sends requests to any node and abandons those that time out.
  *
- * @param servers it may ask, from 0
+ * @param servers the number of servers, which are the nodes from 0
+ * @param items the number of items, which are numbered from 0
  * @param thinkTime mean time between two requests, in nanoseconds
  * @param timeout the request timeout
  * @param until the time after which it starts no request
@@ -22,9 +23,13 @@ public record QuorumClient(int servers, int items, long thinkTime, long timeout,
   private static final int SERIALS_MAX = 1_000_000;
 
   /**
-   * Its state.
+   * The state of a client.
    *
-   * @param value that it writes; 0 if it reads
+   * @param self its node number
+   * @param serial the number of its latest request
+   * @param item the item of that request
+   * @param value the value that the request writes; 0 for a read
+   * @param isWaiting whether it still waits for the response
    */
   public record State(int self, int serial, int item, int value, boolean isWaiting) {}
 
@@ -68,6 +73,7 @@ public record QuorumClient(int servers, int items, long thinkTime, long timeout,
 
   @Override
   public State receive(State state, int from, QuorumMessage message, Outbox<QuorumMessage> out) {
+    // A response to a request that has timed out is ignored.
     if (!(message instanceof Done done) || !state.isWaiting || done.serial() != state.serial) {
       return state;
     }

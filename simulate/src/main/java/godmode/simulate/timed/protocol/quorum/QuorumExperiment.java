@@ -69,9 +69,11 @@ public final class QuorumExperiment implements Experiment {
   }
 
   private static QuorumOptions options(ProtocolRunConfiguration configuration) {
+    // A mutant deliberately removes one safety mechanism, whatever the parameters say.
     Optional<QuorumMutant> mutant = configuration.lacking(QuorumMutant.class);
     boolean lacksRepair = mutant.equals(Optional.of(QuorumMutant.NO_REPAIR));
     boolean lacksWriteBack = mutant.equals(Optional.of(QuorumMutant.NO_WRITE_BACK));
+    // An anti-entropy interval of 0 turns the comparison of replicas off.
     return new QuorumOptions(
         configuration.nodes(),
         quorum(configuration, mutant, "read-quorum"),
@@ -79,7 +81,7 @@ public final class QuorumExperiment implements Experiment {
         configuration.count("items"),
         !lacksRepair && configuration.isOn("read-repair"),
         !lacksRepair && configuration.isOn("hinted-handoff"),
-        lacksRepair ? 0 : configuration.number("anti-entropy-every"),
+        /* entropy= */ lacksRepair ? 0 : configuration.number("anti-entropy-every"),
         !lacksWriteBack && configuration.isOn(LINEARIZABLE),
         mutant);
   }
@@ -126,7 +128,7 @@ public final class QuorumExperiment implements Experiment {
                 configuration.nodes(),
                 options.items(),
                 THINK_TIME,
-                300 * ExperimentPlan.MILLI,
+                /* timeout= */ 300 * ExperimentPlan.MILLI,
                 configuration.duration())));
     Acknowledged acknowledged = new Acknowledged();
     return new PreparedRun<>(

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What replicas and clients send each other. */
+/**
+ * What replicas and clients send each other. A {@code serial} is a client's number for its request,
+ * a {@code request} is the coordinator's number for it, and an {@code item} is a key.
+ */
 public sealed interface QuorumMessage {
   /** A client writes. */
   record Put(int serial, int item, int value) implements QuorumMessage {}
@@ -39,7 +42,12 @@ public sealed interface QuorumMessage {
     }
   }
 
-  /** Items of which two replicas have different versions. */
+  /**
+   * Items of which two replicas have different versions.
+   *
+   * @param versions the sender's version of each of these items
+   * @param isAnswer whether it answers such a message, and so needs no answer itself
+   */
   record Items(Map<Integer, Version> versions, boolean isAnswer) implements QuorumMessage {
     public Items {
       versions = new TreeMap<>(versions);

@@ -5,6 +5,7 @@ import java.util.Optional;
 /**
  * The parameters of a leaderless store in which every node has every item.
  *
+ * @param nodes the number of replicas
  * @param reads the read quorum
  * @param writes the write quorum
  * @param items the number of items, numbered from 0
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param hints whether a coordinator keeps and resends unacknowledged writes
  * @param entropy the anti-entropy interval, in nanoseconds; 0 disables it
  * @param handsBack whether a read waits until a write quorum has its result
+ * @param mutant the safety mechanism that is deliberately removed; empty for the correct protocol
  */
 public record QuorumOptions(
     int nodes,

@@ -18,12 +18,16 @@ import java.util.TreeMap;
 
 /**
  * A replica that also coordinates client requests, with read repair, hinted handoff and
- * anti-entropy by Merkle trees.
+ * anti-entropy by Merkle trees. A {@link QuorumMutant} is a deliberately unsafe variant, and {@code
+ * options.lacks} tells whether it is selected.
  */
 public record Replica(QuorumOptions options) implements Protocol<Replica.State, QuorumMessage> {
   private static final int ANTI_ENTROPY_TIMER = 0;
   private static final int HANDOFF_TIMER = 1;
+
+  /** The timers from this number on are the timeouts of writes, one for each remembered request. */
   private static final int FIRST_REQUEST_TIMER = 2;
+
   private static final long REQUEST_NANOS = 60_000_000;
   private static final long HANDOFF_NANOS = 200_000_000;
 
@@ -33,12 +37,14 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
   private static final int REQUEST_NUMBER_RANGE = 1 << 30;
 
   /**
-   * Its state. Persistent: versions and the counter.
+   * The state of a replica. Only the versions and the counter survive a crash.
    *
-   * @param versions by item
-   * @param counter the highest it has used
-   * @param requests that it coordinates
-   * @param hints what others have not acknowledged, by node and item
+   * @param self its node number
+   * @param versions the stored version of each item
+   * @param counter the highest version counter that it has given to a write
+   * @param lastRequest the number that it gave to the latest request that it coordinates
+   * @param requests the requests that it coordinates, by number
+   * @param hints the writes that others have not acknowledged, by node and item
    */
   public record State(
       int self,
@@ -61,7 +67,9 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
   /**
    * A read or a write under way. Both first query a read quorum, and a write then stores its value.
    *
-   * @param value to write; 0 for a read
+   * @param client the node that sent the request
+   * @param serial the client's own number for the request
+   * @param value the value to write; 0 for a read
    * @param best the latest version found, or the one that is written
    * @param answers the nodes that have answered in this phase, as bits
    * @param isStoring whether it is in the second phase, of a write or of a write-back
@@ -76,6 +84,7 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
   }
 
   private void startTimers(Outbox<QuorumMessage> out) {
+    // entropy() is the anti-entropy interval, and 0 turns it off.
     if (options.entropy() > 0) {
       out.setTimer(ANTI_ENTROPY_TIMER, options.entropy() / 2, options.entropy() * 3 / 2);
     }
@@ -122,10 +131,11 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
       return state;
     }
     if (message instanceof Items items) {
+      // Both replicas need the other's versions, but an answer is not answered again.
       if (!items.isAnswer()) {
         Map<Integer, Version> ownVersions = new TreeMap<>();
         items.versions().keySet().forEach(item -> ownVersions.put(item, state.version(item)));
-        out.send(from, new Items(ownVersions, true));
+        out.send(from, new Items(ownVersions, /* isAnswer= */ true));
       }
       return keep(state, items.versions(), out);
     }
@@ -170,10 +180,13 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
 
   private State onFound(State state, int from, Found found, Outbox<QuorumMessage> out) {
     Request request = state.requests.get(found.request());
+    // The request is forgotten, or its query phase is over.
     if (request == null || request.isStoring()) {
       return state;
     }
+    // reads() and writes() are the sizes of the read quorum and the write quorum.
     if (Long.bitCount(request.answers()) >= options.reads()) { // a read that was answered
+      // A late answer with an older version is repaired too. Request number 0 marks a repair.
       if (options.repairs() && found.version().compareTo(request.best()) < 0) {
         out.send(from, new Keep(0, request.item(), request.best()));
       }
@@ -191,10 +204,12 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
     if (Long.bitCount(updated.answers()) < options.reads()) {
       return withRequest(state, found.request(), updated);
     }
+    // Only a write has a value; it has now learned the counter that it must exceed.
     if (updated.value() != 0) {
       return store(state, found.request(), updated, out);
     }
     // A counter of 0 means that the item was never written, so there is nothing to write back.
+    // handsBack() turns on the write-back, which makes reads linearizable.
     return options.handsBack() && updated.best().counter() > 0
         ? handBack(state, found.request(), updated, out)
         : answerRead(state, found.request(), updated, out);
@@ -218,6 +233,7 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
     out.send(read.client(), done(read));
     // Read repair: every replica that answered gets the latest version.
     for (int node = 0; options.repairs() && node < options.nodes(); node++) {
+      // An item with a counter of 0 was never written, and needs no repair.
       if ((read.answers() >>> node & 1) == 1 && read.best().counter() > 0) {
         out.send(node, new Keep(0, read.item(), read.best()));
       }
@@ -233,6 +249,7 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
     Map<Integer, Map<Integer, Version>> hints = new TreeMap<>(state.hints);
     for (int node = 0; node < options.nodes(); node++) {
       out.send(node, new Keep(number, write.item(), version));
+      // With hinted handoff, the write is kept for each other node until that node acknowledges it.
       if (options.hints() && node != state.self) {
         Map<Integer, Version> hintsForNode = new TreeMap<>(hints.getOrDefault(node, Map.of()));
         hintsForNode.put(write.item(), version);
@@ -300,6 +317,7 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
               pendingHints.forEach((item, version) -> out.send(node, new Keep(0, item, version))));
       return state;
     }
+    // Only the HINTS_COUNT variant sets these timers: it then acknowledges without a quorum.
     if (timer >= FIRST_REQUEST_TIMER) {
       state.requests.forEach(
           (number, request) -> {
@@ -330,6 +348,7 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
       if (tree.hash(peerHashes.level(), place) == peerHashes.hashes().get(i)) {
         continue;
       }
+      // leaves() is the number of the lowest level, where a position is the number of an item.
       if (peerHashes.level() == tree.leaves()) {
         differingItems.put(place, state.version(place));
       } else {
@@ -340,7 +359,7 @@ public record Replica(QuorumOptions options) implements Protocol<Replica.State, 
       }
     }
     if (!differingItems.isEmpty()) {
-      out.send(from, new Items(differingItems, false));
+      out.send(from, new Items(differingItems, /* isAnswer= */ false));
     } else if (!childPlaces.isEmpty()) {
       out.send(from, new Hashes(peerHashes.level() + 1, childPlaces, childHashes));
     }

@@ -3,8 +3,8 @@ package godmode.simulate.timed.protocol.quorum;
 /**
  * A value and when it was written, in the order in which later ones win.
  *
- * @param counter higher than all that its writer had seen
- * @param node that coordinated the write
+ * @param counter a logical timestamp, higher than all that its writer had seen
+ * @param node the node that coordinated the write, which breaks ties between equal counters
  */
 public record Version(long counter, int node, int value) implements Comparable<Version> {
   /** The version of an unwritten item. */

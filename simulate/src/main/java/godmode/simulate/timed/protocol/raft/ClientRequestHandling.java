@@ -10,13 +10,19 @@ import java.util.List;
 
 /** Handles writes and read-index reads (sections 6.3 and 6.4 of Ongaro's thesis on Raft). */
 final class ClientRequestHandling {
+
+  /** The mutable state of the server while it handles one message or timer. */
   private final RaftStep step;
 
   ClientRequestHandling(RaftStep step) {
     this.step = step;
   }
 
-  /** Whether this server leads; if not, the client is redirected to the known leader. */
+  /**
+   * Whether this server leads; if not, the client is redirected to the known leader. A {@code
+   * serial} is the client's increasing number for a request, and a reply holds it, whether the
+   * request was carried out, the value, and the leader.
+   */
   boolean leads(int client, int serial) {
     if (step.role == Role.LEADER) {
       return true;
@@ -46,6 +52,7 @@ final class ClientRequestHandling {
     if (!leads(client, read.serial())) {
       return;
     }
+    // This deliberately unsafe variant answers without confirming that it still leads.
     if (step.options.lacks(RaftMutant.UNCONFIRMED_READ)) {
       answer(new PendingRead(client, read.serial(), read.item(), 0, 0));
       return;
@@ -83,6 +90,8 @@ final class ClientRequestHandling {
                 step.needed());
     List<PendingRead> stillPending = new ArrayList<>();
     for (PendingRead read : step.reads) {
+      // A read needs that confirmation for the heartbeat round sent after it arrived, and a state
+      // machine that has applied the commit index of that moment.
       if (read.round() <= confirmedRound && read.index() <= step.store.applied()) {
         answer(read);
       } else {

@@ -8,9 +8,10 @@ public sealed interface Command {
   record NoOp() implements Command {}
 
   /**
-   * A client writes.
+   * A client writes a value to an item of the key-value store.
    *
-   * @param serial of the request: one that was carried out is not carried out again
+   * @param client the client's node number
+   * @param serial the client's number for the request, so that a retry is not carried out again
    */
   record Put(int client, int serial, int item, int value) implements Command {}
 

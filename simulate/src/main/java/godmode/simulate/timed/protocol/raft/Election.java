@@ -12,6 +12,8 @@ import java.util.ArrayList;
  * pre-vote, which asks for votes without raising the term.
  */
 final class Election {
+
+  /** The mutable state of the server while it handles one message or timer. */
   private final RaftStep step;
 
   Election(RaftStep step) {
@@ -23,13 +25,15 @@ final class Election {
       return;
     }
     step.armElection();
+    // A server that is not a voter of the current configuration never stands for election.
     if (!step.log.voters().has(step.self)) {
       return;
     }
+    // isTrying() means that pre-vote is on, and TRYING is the role during a pre-vote.
     if (step.options.isTrying()) {
       step.role = Role.TRYING;
       step.leader = RaftState.NOBODY;
-      requestVotes(step.term + 1, true);
+      requestVotes(step.term + 1, /* isTrial= */ true);
     } else {
       becomeCandidate();
     }
@@ -41,10 +45,11 @@ final class Election {
     step.votedFor = step.self;
     step.leader = RaftState.NOBODY;
     step.flush();
-    requestVotes(step.term, false);
+    requestVotes(step.term, /* isTrial= */ false);
   }
 
   private void requestVotes(int term, boolean isTrial) {
+    // The votes for this server are a bit mask of node numbers.
     step.yes = 1L << step.self;
     // A single voter wins with its own vote.
     if (isWon()) {
@@ -55,6 +60,7 @@ final class Election {
   }
 
   private boolean isWon() {
+    // The second argument is the mask of rejections, which are not tracked.
     return step.log.voters().result(step.yes, 0, step.needed()) == Result.WON;
   }
 
@@ -68,6 +74,7 @@ final class Election {
   }
 
   private boolean hasLiveLeader() {
+    // A leader counts as live if it was heard within the minimum election timeout.
     return step.role == Role.LEADER
         || (step.leader != RaftState.NOBODY
             && step.out.clock() - step.heardAt < step.options.electionLeast());
@@ -78,13 +85,15 @@ final class Election {
         request.lastTerm() > step.log.lastTerm()
             || (request.lastTerm() == step.log.lastTerm()
                 && request.lastIndex() >= step.log.last());
+    // The deliberately unsafe variant votes for a candidate whatever its log holds.
     return isAtLeastAsRecent || step.options.lacks(RaftMutant.NO_UP_TO_DATE_CHECK);
   }
 
   void asked(int from, RequestVote request) {
     if (request.isTrial()) {
       boolean wouldGrant = request.term() > step.term && isUpToDate(request) && !hasLiveLeader();
-      step.out.send(from, new Vote(wouldGrant ? request.term() : step.term, wouldGrant, true));
+      step.out.send(
+          from, new Vote(wouldGrant ? request.term() : step.term, wouldGrant, /* isTrial= */ true));
       return;
     }
     // Ignoring the request keeps a removed or isolated server from deposing a live leader.
@@ -101,7 +110,7 @@ final class Election {
       step.flush();
       step.armElection();
     }
-    step.out.send(from, new Vote(step.term, grants, false));
+    step.out.send(from, new Vote(step.term, grants, /* isTrial= */ false));
   }
 
   void voted(int from, Vote vote) {

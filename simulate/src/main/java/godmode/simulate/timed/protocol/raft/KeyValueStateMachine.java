@@ -6,7 +6,9 @@ import java.util.TreeMap;
 /**
  * The state machine: items with values, and for each client the last request that was carried out.
  *
- * @param applied index of the last entry that it contains
+ * @param applied the index of the last log entry that it contains
+ * @param values the value of each item
+ * @param serials for each client, the number of its last write that was carried out
  */
 public record KeyValueStateMachine(
     int applied, Map<Integer, Integer> values, Map<Integer, Integer> serials) {
