@@ -11,7 +11,10 @@ import java.util.Optional;
  * A planned test of one rule or one fault against real servers that are configured like one store
  * of the repository.
  *
- * @param name the rule, or the fault of the failure table
+ * @param name the name of the rule, or of the fault, that is tested
+ * @param store the id of the database, cache or broker
+ * @param environment the name of the environment whose settings are used, such as {@code prod}
+ * @param technology the id of the store's product, such as {@code kafka}
  * @param version the store's version in the repository
  */
 public record Experiment(
@@ -31,7 +34,10 @@ public record Experiment(
   /**
    * A scenario with its settings.
    *
-   * @param ignored why values of the repository are not in the setup
+   * @param scenario the writes and faults to carry out
+   * @param setup the settings with which the servers start
+   * @param ignored one message for each value of the repository that could not be used, with the
+   *     reason
    */
   public record Trial(Scenario scenario, Setup setup, List<String> ignored, Expectation expected)
       implements Plan {}
@@ -40,10 +46,12 @@ public record Experiment(
   public sealed interface Expectation {}
 
   /**
-   * The expectation that the harm of a rule occurs.
+   * The expectation that the damage that a rule warns of occurs.
    *
-   * @param isReported whether the review has such a finding
-   * @param fixed the setup after the finding's fix; empty if that changes no allowed setting
+   * @param harm that damage, such as lost writes
+   * @param isReported whether the review has a finding of the rule for this store
+   * @param fixed the setup after the finding's fix; empty if the fix changes no setting that the
+   *     test supports
    */
   public record OfRule(Harm harm, boolean isReported, Optional<Setup> fixed)
       implements Expectation {}

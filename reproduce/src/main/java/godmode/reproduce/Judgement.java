@@ -10,10 +10,12 @@ import java.util.Optional;
 /**
  * The verdict of an experiment on real servers, from comparing what was observed with what the
  * analysis predicts.
+ *
+ * @param reason a clause for the report that says what happened
  */
 public record Judgement(Verdict verdict, String reason) {
 
-  /** How the servers did, compared with a cell of the failure table. */
+  /** How the servers did under a fault, compared with the outcome that the analysis predicts. */
   public enum Agreement {
     SAME,
     BETTER,
@@ -22,8 +24,9 @@ public record Judgement(Verdict verdict, String reason) {
     UNKNOWN;
 
     /**
-     * A run is too short to tell recent writes from older ones, so any loss counts as the loss that
-     * was predicted.
+     * Compares the availability of writes and the loss of data; an unknown prediction counts as
+     * neither better nor worse. A run is too short to tell recent writes from older ones, so any
+     * loss counts as the loss that was predicted.
      */
     public static Agreement of(FailureOutcome expected, Observation observation) {
       // A positive comparison means worse than predicted; the values of Writes are ordered by harm.
@@ -38,10 +41,12 @@ public record Judgement(Verdict verdict, String reason) {
       if (writesComparison > 0 || lossComparison > 0) {
         return WORSE;
       }
+      // Nothing was worse, but agreement needs a prediction for both the writes and the loss.
       if (expected.isPartlyUnknown()) {
         return UNKNOWN;
       }
-      // "Recent" means that writes may be lost; whether they are is a race.
+      // Losing nothing beats only a predicted loss of all data. Whether the most recent writes are
+      // lost depends on a race, so their survival does not contradict a prediction.
       return writesComparison < 0 || (lossComparison < 0 && expected.loss() == Loss.ALL)
           ? BETTER
           : SAME;
@@ -68,7 +73,10 @@ public record Judgement(Verdict verdict, String reason) {
   }
 
   /**
-   * Judges a rule by the run with the repository's settings, and by the run with the fix, if any.
+   * Judges whether the damage that a rule warns of occurs, and whether the fix prevents it.
+   *
+   * @param configured the run with the repository's settings
+   * @param fixed the run with the fix; empty if there was none
    */
   static Judgement of(OfRule expected, Observation configured, Optional<Observation> fixed) {
     Harm harm = expected.harm();
@@ -91,6 +99,8 @@ public record Judgement(Verdict verdict, String reason) {
     if (fixStopsWrites) {
       withFixText += ", but writes stop";
     } else if (withFix.lost() > 0 && harm != Harm.LOSS) {
+      // The fix is also charged with lost writes, unless the text already describes them as the
+      // harm.
       withFixText += ", but " + lost(withFix);
     }
     return new Judgement(

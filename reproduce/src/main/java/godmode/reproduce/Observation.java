@@ -6,12 +6,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What happened in one run.
+ * What happened in one run of a scenario on real servers.
  *
- * @param lost acknowledged writes that the final read did not find
- * @param refused writes that were rejected or timed out, also during a failover
- * @param writes the worst state at the end of a step: {@code continue}, {@code stop} or {@code
- *     split}
+ * @param acknowledged the number of writes that the servers confirmed
+ * @param lost the number of acknowledged writes that the final read did not find
+ * @param refused the number of writes that were rejected or timed out, also during a failover
+ * @param writes the worst state at the end of a step: writes continue, stop, or split, which means
+ *     that both sides of a partition accept them
  */
 public record Observation(
     int acknowledged, int lost, int refused, Writes writes, List<Event> timeline) {

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Turns the findings and the failure table of a review into experiments. It starts nothing. */
+/**
+ * Turns a review into experiments on real servers: one kind tests a finding, the other a cell of
+ * the failure table, which predicts an outcome for each store and fault. It starts nothing.
+ */
 public final class Planner {
   private final Review review;
   private final List<Located> stores = new ArrayList<>();
@@ -35,7 +38,7 @@ public final class Planner {
   /**
    * Collects the stores whose product is known.
    *
-   * @param onlyStore the one store to consider
+   * @param onlyStore the id of the one store to consider; empty for all
    */
   public Planner(Review review, Optional<String> onlyStore) {
     this.review = review;
@@ -65,8 +68,9 @@ public final class Planner {
       findings.stream()
           .filter(finding -> finding.rule().equals(rule))
           .filter(finding -> finding.environments().contains(located.design().environment()))
+          // The finding must be about the store itself, or about a client's use of it.
           .filter(finding -> store.concerns(finding.component(), finding.subject()))
-          // A finding about a client counts only for those of its stores that can show the rule.
+          // A client may use several stores; only those with a scenario for the rule count.
           .filter(finding -> finding.component().equals(store.id()) || hasScenario(store, rule))
           .findFirst()
           // A store gets one experiment, even if several environments have the finding.
@@ -112,8 +116,10 @@ public final class Planner {
         rule,
         store,
         product -> {
+          // The finding's subject may be a topic or a client, whose settings override the store's.
           Store.Reading reading = store.read(product, finding.map(Finding::subject).orElse(""));
           Setup setup = reading.setup();
+          // A claim names the scenario that tests the rule with this setup, and the harm to expect.
           Optional<Claim> claim = product.claim(rule, setup);
           Optional<Scenario> scenario = claim.flatMap(it -> product.scenario(it.scenario(), setup));
           if (claim.isEmpty() || scenario.isEmpty()) {
@@ -126,17 +132,21 @@ public final class Planner {
           Optional<Setup> fixed =
               finding
                   .map(it -> applyFix(testedSetup, claim.get(), it.remedy()))
-                  .filter(it -> !it.since(testedSetup).isEmpty());
+                  .filter(fixedSetup -> !fixedSetup.since(testedSetup).isEmpty());
           OfRule expected = new OfRule(claim.get().harm(), finding.isPresent(), fixed);
           return checkFeasible(new Trial(scenario.get(), testedSetup, reading.ignored(), expected));
         });
   }
 
-  /** Applies the changes of the claim, and those changes of the fix that the test can set. */
+  /**
+   * Applies the changes that the claim lists for the rule, and those changes of the finding's fix
+   * that the test can set.
+   */
   private static Setup applyFix(Setup setup, Claim claim, Fix fix) {
     Setup fixed = setup.changed(claim.fix());
     for (Fix.Change change : fix.changes()) {
       for (Setting setting : setup.product().settings()) {
+        // facts() holds the names of the attributes from which a test setting takes its value.
         if (setting.facts().contains(change.attribute().label())) {
           fixed = fixed.with(setting.key(), change.value());
         }
@@ -149,13 +159,13 @@ public final class Planner {
     if (List.of(Fault.NODE, Fault.ZONE, Fault.MAINTENANCE).contains(outcome.fault())) {
       return noScenario("local processes have no nodes, zones or scheduler");
     }
-    Store.Reading reading = store.read(product, "");
+    Store.Reading reading = store.read(product, /* subject= */ "");
     return product
         .scenario(outcome.fault(), reading.setup())
         .map(
-            it ->
+            scenario ->
                 checkFeasible(
-                    new Trial(it, reading.setup(), reading.ignored(), new OfFault(outcome))))
+                    new Trial(scenario, reading.setup(), reading.ignored(), new OfFault(outcome))))
         .orElse(noScenario("the failover depends on a manager that is not run here"));
   }
 

@@ -20,6 +20,7 @@ public final class ReproducedVersions {
           new String(Objects.requireNonNull(stream, FILE).readAllBytes(), StandardCharsets.UTF_8)
               .lines()
               // The columns are the rule, the server and its version.
+              // A limit of -1 keeps empty columns at the end.
               .map(line -> line.split("\t", -1))
               .filter(columns -> columns[0].equals(rule))
               .map(columns -> columns[1] + " " + columns[2])

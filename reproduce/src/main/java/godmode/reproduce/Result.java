@@ -12,10 +12,11 @@ import java.util.Optional;
  * The outcome of an experiment.
  *
  * @param reason a clause that says what was seen, or why nothing was
- * @param server what ran
- * @param adjustments what was changed for the test
- * @param configured the run with the repository's settings
- * @param fixed the run with the fix
+ * @param server the name and version of the server program that ran; empty if none was found or
+ *     needed
+ * @param adjustments descriptions of the settings that were changed for the test
+ * @param configured the run with the repository's settings; empty if it did not complete
+ * @param fixed the run with the fix; empty if it did not take place or complete
  */
 public record Result(
     Experiment experiment,
@@ -28,9 +29,11 @@ public record Result(
 
   /** Whether the harm of a rule occurred, or the servers did worse than the failure table says. */
   public boolean isBadNews() {
+    // An experiment that was impossible or did not complete has observed nothing.
     if (!(experiment.plan() instanceof Trial trial) || configured.isEmpty()) {
       return false;
     }
+    // An experiment tests either a rule's finding or the predicted outcome of a fault.
     return trial.expected() instanceof OfRule rule
         ? configured.get().shows(rule.harm())
         : Agreement.of(((OfFault) trial.expected()).outcome(), configured.get()) == Agreement.WORSE;

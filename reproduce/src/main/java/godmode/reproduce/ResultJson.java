@@ -35,6 +35,7 @@ public final class ResultJson {
                 json.put("server", server.name())
                     .put("serverVersion", server.version())
                     .put("versionDiffers", result.versionDiffers()));
+    // Only an experiment that can be run has a scenario and settings.
     if (experiment.plan() instanceof Trial trial) {
       write(trial, json);
       result.adjustments().forEach(json.putArray("adjusted")::add);
@@ -47,13 +48,17 @@ public final class ResultJson {
     json.put("scenario", trial.scenario().says());
     trial.setup().values().forEach(json.putObject("settings")::put);
     trial.ignored().forEach(json.putArray("notUsed")::add);
+    // An experiment tests either a rule's finding or the predicted outcome of a fault.
     if (trial.expected() instanceof OfRule rule) {
       json.put("harm", rule.harm().toString()).put("reported", rule.isReported());
-      rule.fixed().ifPresent(it -> it.since(trial.setup()).forEach(json.putObject("fix")::put));
-    } else if (trial.expected() instanceof OfFault cell) {
+      // The fix is written as the settings that differ from those of the first run.
+      rule.fixed()
+          .ifPresent(
+              fixedSetup -> fixedSetup.since(trial.setup()).forEach(json.putObject("fix")::put));
+    } else if (trial.expected() instanceof OfFault faultExpectation) {
       json.putObject("predicted")
-          .put("writes", cell.outcome().writes().toString())
-          .put("loss", cell.outcome().loss().toString());
+          .put("writes", faultExpectation.outcome().writes().toString())
+          .put("loss", faultExpectation.outcome().loss().toString());
     }
   }
 

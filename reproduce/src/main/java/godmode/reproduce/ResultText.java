@@ -22,6 +22,7 @@ public final class ResultText {
   public static List<String> of(Result result) {
     Experiment experiment = result.experiment();
     List<String> lines = new ArrayList<>();
+    // A repository without named environments has only "default", which is not worth printing.
     String environmentSuffix =
         experiment.environment().equals("default") ? "" : " in " + experiment.environment();
     lines.add(
@@ -32,6 +33,7 @@ public final class ResultText {
             + ": "
             + result.verdict());
     lines.add("  " + result.reason());
+    // There are details only if the experiment could be run, and its first run completed.
     if (experiment.plan() instanceof Trial trial && result.configured().isPresent()) {
       lines.add("");
       describe(result, trial, lines);
@@ -64,6 +66,7 @@ public final class ResultText {
     result
         .server()
         .ifPresent(it -> lines.add("  server:   " + it.name() + " " + it.version() + versionNote));
+    // A new Setup holds the product's defaults, and since() returns the values that differ.
     Map<String, String> nonDefaultSettings =
         trial.setup().since(new Setup(trial.setup().product()));
     // The scenario's own overrides are listed as adjustments instead.
@@ -76,6 +79,7 @@ public final class ResultText {
       lines.add("  adjusted: " + String.join(", ", result.adjustments()));
     }
     lines.add("  scenario: " + trial.scenario().says());
+    // Only experiments for a rule have a fix, and it is shown only if it was tried.
     if (trial.expected() instanceof OfRule rule && result.fixed().isPresent()) {
       lines.add("  fix:      " + join(rule.fixed().orElseThrow().since(trial.setup())));
     }
@@ -87,14 +91,14 @@ public final class ResultText {
         .collect(Collectors.joining(", "));
   }
 
-  private static String row(String run, Observation observation) {
+  private static String row(String runName, Observation observation) {
     return ROW_FORMAT.formatted(
-        run, observation.acknowledged(), observation.lost(), observation.refused());
+        runName, observation.acknowledged(), observation.lost(), observation.refused());
   }
 
-  private static void timeline(String run, Observation observation, List<String> lines) {
+  private static void timeline(String runName, Observation observation, List<String> lines) {
     lines.add("");
-    lines.add("  " + run);
+    lines.add("  " + runName);
     observation.timeline().forEach(event -> lines.add("  " + of(event)));
   }
 }

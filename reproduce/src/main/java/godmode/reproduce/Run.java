@@ -43,6 +43,8 @@ final class Run {
   private final Consumer<Event> progress;
   private final List<Event> timeline = new ArrayList<>();
   private final long startNanos = System.nanoTime();
+
+  /** The settings of the running cluster; applying a fix replaces them. */
   private Setup setup;
 
   /** How long to wait for a failover before writes count as stopped. */
@@ -74,6 +76,7 @@ final class Run {
     // The start shows how busy the machine is.
     Duration startup =
         Duration.ofSeconds(Math.min(LONGEST_ALLOWANCE_SECONDS, elapsed().toSeconds()));
+    // Before any fault, the cluster must accept plain records; otherwise the run proves nothing.
     if (!workload.writeBatch(
         driver.members(),
         Load.RECORDS,
@@ -101,12 +104,15 @@ final class Run {
     switch (step) {
       case WRITE ->
           observe(
-              writeBatch(driver.members(), "", patienceToResume) ? Writes.CONTINUE : Writes.STOP);
+              writeBatch(driver.members(), /* logPrefix= */ "", patienceToResume)
+                  ? Writes.CONTINUE
+                  : Writes.STOP);
       case FILL -> fill();
       case WRITE_BOTH_SIDES -> writeBothSides();
       case KILL_LEADER -> kill(List.of(leader()));
       case KILL_FOLLOWER -> kill(followers(leader()).limit(1).toList());
       case KILL_HOST ->
+          // The host of the leader also runs one of the separate voters, such as a Redis Sentinel.
           kill(Stream.concat(Stream.of(leader()), driver.voters().stream().limit(1)).toList());
       case STOP_FOLLOWERS -> {
         List<Node> followers = followers(leader()).toList();
@@ -117,7 +123,7 @@ final class Run {
       case REPLACE_LEADER -> replace(List.of(leader()));
       case REPLACE_ALL -> replace(network.nodes());
       case START -> startAll();
-      case CUT_LEADER -> cut(1);
+      case CUT_LEADER -> cut(/* memberCount= */ 1);
       case CUT_HALF -> cut(driver.members().size() / 2);
       case HEAL -> {
         network.heal();
@@ -138,12 +144,16 @@ final class Run {
             + " started");
   }
 
+  /** Aborts the run if a server listens on any address other than loopback. */
   private void checkListeners() throws IOException {
     for (Server server : network.nodes().stream().flatMap(it -> it.server().stream()).toList()) {
       context.sandbox().checkListeners(server);
     }
   }
 
+  /**
+   * Writes a batch, and returns false if no write is acknowledged for the length of {@code wait}.
+   */
   private boolean writeBatch(List<Node> members, String logPrefix, Duration wait) {
     int refusedBefore = workload.refused();
     boolean isAccepted = workload.writeBatch(members, scenario.load(), wait);
@@ -161,6 +171,7 @@ final class Run {
     return isAccepted;
   }
 
+  /** Tries the scenario's number of writes, each once, to reach a limit such as a memory quota. */
   private void fill() {
     int attempts = scenario.attempts(setup);
     int acknowledged = 0;
@@ -171,10 +182,12 @@ final class Run {
     log(acknowledged + " of " + attempts + " writes acknowledged" + refusal);
   }
 
+  /** Writes to both sides of a partition, to see whether both accept writes, or neither. */
   private void writeBothSides() {
     List<Node> isolated = driver.members().stream().filter(network::isIsolated).toList();
     List<Node> others = driver.members().stream().filter(it -> !isolated.contains(it)).toList();
     int acknowledgedBefore = workload.acknowledged();
+    // The isolated side counts as fenced if it starts to refuse writes in time.
     boolean isFenced = workload.writeUntilRefused(isolated, scenario.load(), patience);
     log(
         "isolated side: "
@@ -242,6 +255,7 @@ final class Run {
 
   private Node leader() {
     List<Node> result = new ArrayList<>();
+    // The call is repeated while it throws because no member leads; add() always returns true.
     Deadline.await("a member leads", () -> result.add(driver.leader()));
     return result.get(0);
   }

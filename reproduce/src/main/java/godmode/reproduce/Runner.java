@@ -30,9 +30,17 @@ public final class Runner {
 
   private final Experiment experiment;
   private final BiConsumer<String, Event> progress;
+
+  /** Descriptions of the settings that were changed for the test. */
   private final List<String> adjustments = new ArrayList<>();
+
+  /** The server program that runs; empty until it is found. */
   private Optional<Installation> server = Optional.empty();
+
+  /** The result of the run with the repository's settings; empty until it completes. */
   private Optional<Observation> configured = Optional.empty();
+
+  /** The result of the run with the fix; empty until it completes. */
   private Optional<Observation> fixed = Optional.empty();
 
   private Runner(Experiment experiment, BiConsumer<String, Event> progress) {
@@ -76,28 +84,38 @@ public final class Runner {
       adjustments.add(key + " " + trial.setup().value(key));
     }
     Judgement judgement;
+    // An experiment tests either a rule's finding or the predicted outcome of a fault.
     if (trial.expected() instanceof OfRule rule) {
-      Observation observation =
-          perform(trial, Optional.empty(), rule.isReported() && rule.harm() == Harm.STOP);
+      // Only a finding predicts the harm; a rule may also be tried on a store that has none.
+      boolean expectsStop = rule.isReported() && rule.harm() == Harm.STOP;
+      Observation observation = perform(trial, /* fix= */ Optional.empty(), expectsStop);
       configured = Optional.of(observation);
+      // A second run makes sense only if the harm occurred and there is a fix to try.
       if (observation.shows(rule.harm()) && rule.fixed().isPresent()) {
-        fixed = Optional.of(perform(trial, rule.fixed(), false));
+        fixed = Optional.of(perform(trial, rule.fixed(), /* expectsStop= */ false));
       }
       judgement = Judgement.of(rule, observation, fixed);
     } else {
-      OfFault cell = (OfFault) trial.expected();
+      OfFault faultExpectation = (OfFault) trial.expected();
       Observation observation =
-          perform(trial, Optional.empty(), cell.outcome().writes() == Writes.STOP);
+          perform(trial, Optional.empty(), faultExpectation.outcome().writes() == Writes.STOP);
       configured = Optional.of(observation);
-      judgement = Judgement.of(cell.outcome(), observation);
+      judgement = Judgement.of(faultExpectation.outcome(), observation);
     }
-    // A default that stood in for an unknown value may be what kept the harm away.
+    // ignored() lists values of the repository that were replaced by defaults. Such a default may
+    // be what prevented the harm, so its absence proves nothing.
     return judgement.verdict() == Verdict.NOT_REPRODUCED && !trial.ignored().isEmpty()
         ? new Judgement(
             Verdict.INCONCLUSIVE, judgement.reason() + ", but not all settings were used")
         : judgement;
   }
 
+  /**
+   * Runs the scenario on a new cluster.
+   *
+   * @param fix the settings to change to before the faults; empty for the first run
+   * @param expectsStop whether the analysis says that writes stop, which shortens the wait for them
+   */
   private Observation perform(Trial trial, Optional<Setup> fix, boolean expectsStop)
       throws IOException {
     String runName = fix.isPresent() ? FIXED : CONFIGURED;

@@ -83,6 +83,7 @@ final class Store {
     if (cluster.fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.MANAGED))) {
       return Optional.of("a managed service cannot be run locally");
     }
+    // Several instances without replication are independent servers.
     return analysis.members().matches(count -> count > 1)
             && analysis.replication().family().is(ReplicationFamily.SINGLE_NODE)
         ? Optional.of("its instances do not form a cluster")
@@ -90,8 +91,12 @@ final class Store {
   }
 
   /**
-   * Whether a finding with this component and subject can be about this store: it is the store's
-   * own, or that of a client, unless its subject is another link.
+   * Whether a finding can be about this store: it is the store's own, or that of a client of the
+   * store. A client that is itself a store does not count, nor does a finding about one of the
+   * client's other links.
+   *
+   * @param component the id of the component that has the finding
+   * @param subject the id of the thing that the finding is about, such as a link or a topic
    */
   boolean concerns(String component, String subject) {
     return component.equals(id())
@@ -105,9 +110,10 @@ final class Store {
   }
 
   /**
-   * Reads the allowed settings.
+   * Reads the settings that tests support for this product.
    *
-   * @param subject a topic or a client whose own settings come first
+   * @param subject the id of a topic, or of a client's link, whose own settings come first; empty
+   *     for none
    */
   Reading read(Product product, String subject) {
     List<RuleSubject> sources = new ArrayList<>();
@@ -121,6 +127,8 @@ final class Store {
     Setup setup = new Setup(product);
     List<String> ignored = new ArrayList<>();
     for (Setting setting : product.settings()) {
+      // facts() holds the names under which the repository may give the value, in order of
+      // priority.
       Optional<String> text =
           setting.facts().stream().flatMap(name -> valueText(name, sources).stream()).findFirst();
       Optional<String> value = text.flatMap(setting::parse);
@@ -138,12 +146,14 @@ final class Store {
         ignored.add(problem + ", so the test uses " + setting.standard());
       }
     }
+    // A server loads a settings file that is not in the repository.
     if (!cluster.fact(Attributes.UNREAD_CONFIGURATION).isAbsent()) {
       ignored.add("parts of the configuration are not in the repository");
     }
     return new Reading(setup, ignored);
   }
 
+  /** Returns the value of an attribute or a product setting from the first source that has it. */
   private Optional<String> valueText(String name, List<RuleSubject> sources) {
     if (name.startsWith(MODEL_PREFIX)) {
       return modelValue(name.substring(MODEL_PREFIX.length())).map(Object::toString);
@@ -155,6 +165,7 @@ final class Store {
         .filter(fact -> !fact.isAbsent())
         .findFirst()
         .map(Store::text)
+        // The required acknowledgment is a setting of each client, so the store may have none.
         .or(
             () ->
                 attribute.equals(Attributes.ACKNOWLEDGED_BY) ? weakestClient() : Optional.empty());
@@ -189,6 +200,8 @@ final class Store {
               .value()
               .map(isAutomatic -> isAutomatic ? "automatic" : "manual");
       // Both numbers include the primary, which is no replica.
+      // The replicas that must have a write: the larger of the copies that acknowledge it and the
+      // copies that must be available.
       case "synchronous-replicas" ->
           replication
               .acknowledgments()
@@ -205,7 +218,10 @@ final class Store {
     return derived.isKnown() ? derived.value() : Optional.of(UNREADABLE);
   }
 
-  /** A server that writes nothing to disk may still have a volume. */
+  /**
+   * Whether the data directory survives a restart. A server that keeps its data in memory may still
+   * have a volume, so the deployment decides there.
+   */
   private Optional<?> hasVolume() {
     DerivedValue<Storage> storage = analysis.storage();
     if (storage.is(Storage.MEMORY)) {
@@ -216,6 +232,9 @@ final class Store {
         : orUnreadable(storage);
   }
 
+  /**
+   * Returns the connections that all clients can hold: pool size times instances times processes.
+   */
   private long pooledConnections() {
     return design.linksTo(id()).stream()
         .map(DependencyLink::source)

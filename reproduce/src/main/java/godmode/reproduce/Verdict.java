@@ -4,9 +4,13 @@ import java.util.Locale;
 
 /** How an experiment ended. */
 public enum Verdict {
-  /** The harm occurred, and not with the fix. For a row: the servers did what the row says. */
+
+  /** The harm occurred, and not with the fix. For a fault: the servers did what was predicted. */
+
+  /** The harm occurred, and not with the fix. For a fault: the servers did what was predicted. */
   REPRODUCED,
-  /** The harm did not occur. For a row: the servers did something else. */
+
+  /** The harm did not occur. For a fault: the servers did something other than predicted. */
   NOT_REPRODUCED,
   /** The harm occurred with the fix, too. */
   FIX_INCOMPLETE,

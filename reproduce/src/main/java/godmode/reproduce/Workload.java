@@ -19,7 +19,10 @@ final class Workload {
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMillis(200);
 
   private final Driver driver;
+
+  /** The ids of the acknowledged writes that the final read must find. */
   private final List<Integer> durableIds = new ArrayList<>();
+
   private Optional<Node> lastAcceptingMember = Optional.empty();
   private int nextId;
   private int acknowledgedCount;
@@ -30,10 +33,15 @@ final class Workload {
     this.driver = driver;
   }
 
-  /** Offers one write to each running member in turn, until one acknowledges it. */
+  /**
+   * Offers one write to each running member in turn, until one acknowledges it.
+   *
+   * @param load the kind of write, such as a small record or an offset commit
+   */
   boolean write(List<Node> members, Load load) {
     int id = nextId++;
     List<Node> membersToTry = new ArrayList<>(members.stream().filter(Node::isRunning).toList());
+    // The member that accepted the last write is probably still the leader, so it is tried first.
     lastAcceptingMember.filter(membersToTry::remove).ifPresent(node -> membersToTry.add(0, node));
     List<String> refusals = new ArrayList<>();
     for (Node member : membersToTry) {
@@ -41,6 +49,7 @@ final class Workload {
         driver.write(member, load, id);
         lastAcceptingMember = Optional.of(member);
         acknowledgedCount++;
+        // Some writes, such as overwrites of one key, leave no record that could be found later.
         if (load.isReadBack()) {
           durableIds.add(id);
         }

@@ -23,10 +23,18 @@ public abstract class Driver {
   /** For requests to a healthy cluster. */
   static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
 
+  /** The temporary folder and the ports of this run. */
   final Sandbox sandbox;
+
+  /** The cluster's nodes and the proxies between them, which can cut their traffic. */
   final Network network;
+
+  /** The kind of write that the scenario sends, such as small records or offset commits. */
   final Load load;
+
   final List<Node> members = new ArrayList<>();
+
+  /** The current settings of the cluster; applying a fix replaces them. */
   Setup setup;
 
   /** What a driver works with. */

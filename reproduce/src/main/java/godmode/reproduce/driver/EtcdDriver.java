@@ -40,7 +40,13 @@ final class EtcdDriver extends Driver {
   private final Path program;
   private final List<Peer> peers = new ArrayList<>();
 
-  /** A member with its peer URLs. It advertises a proxy, through which its traffic can be cut. */
+  /**
+   * A member with its peer URLs.
+   *
+   * @param listens the URL on which the member itself accepts peers
+   * @param advertises the URL that its peers are given: a proxy, through which its traffic can be
+   *     cut
+   */
   private record Peer(Node node, String listens, String advertises) {}
 
   EtcdDriver(Context context, Path program) {
@@ -97,6 +103,7 @@ final class EtcdDriver extends Driver {
 
   @Override
   public List<String> adjustments() {
+    // Only the test that overwrites one large value reaches the quota and depends on compaction.
     return load == Load.OVERWRITES
         ? List.of("a quota of 16 MiB", "any retention shortened to 1 s")
         : List.of();
@@ -133,6 +140,7 @@ final class EtcdDriver extends Driver {
 
   @Override
   public void write(Node member, Load load, int id) throws IOException {
+    // Overwriting one large value fills the quota with old revisions; other writes each add a key.
     Map<String, Object> put =
         load == Load.OVERWRITES
             ? Map.of("key", base64("large"), "value", LARGE_VALUE)
@@ -154,6 +162,7 @@ final class EtcdDriver extends Driver {
   @Override
   void migrate(Setup earlier) throws IOException {
     // The members restart one at a time, so that the cluster keeps its quorum.
+    // Compaction is a command-line flag, so changing it needs a restart.
     if (compacts(earlier) != compacts(setup)) {
       for (Peer peer : peers) {
         Node.stop(List.of(peer.node()));
@@ -170,6 +179,7 @@ final class EtcdDriver extends Driver {
   /** Adds a learner and promotes it. etcd refuses both steps until it is safe to take them. */
   private void join(Peer peer) throws IOException {
     Map<String, Object> learner = Map.of("peerURLs", List.of(peer.advertises()), "isLearner", true);
+    // An attempt that timed out may have succeeded, so each step first checks whether it is done.
     Deadline.await(
         "etcd accepts a learner",
         () -> entryOf(peer).isPresent() || membership("add", learner).has("member"));

@@ -28,7 +28,11 @@ final class KafkaClient implements Connections.Client {
 
   private final KafkaLibrary kafka;
   private final int port;
+
+  /** The producer's {@code acks} setting: 0, 1 or all. */
   private final String acks;
+
+  /** The Kafka clients that have been opened, under the keys "admin" and "producer". */
   private final Map<String, Object> clientsByKind = new HashMap<>();
 
   /** The ids of the brokers that lead, hold and are in sync with a partition; -1 for no leader. */
@@ -40,13 +44,19 @@ final class KafkaClient implements Connections.Client {
     this.acks = acks;
   }
 
-  /** Sends a record if the bootstrap broker believes that it leads, even while it is isolated. */
-  Object produce(String topic, int broker, int id) throws IOException {
+  /**
+   * Sends a record if the bootstrap broker believes that it leads, even while it is isolated.
+   *
+   * @param brokerId the id of the bootstrap broker
+   * @param recordId the number of the write, which becomes the record's value
+   */
+  Object produce(String topic, int brokerId, int recordId) throws IOException {
     Object partition = ((List<?>) kafka.call(producer(), "partitionsFor", topic)).get(0);
-    if (idOf(kafka.call(partition, "leader")) != broker) {
+    if (idOf(kafka.call(partition, "leader")) != brokerId) {
       throw new IOException(Driver.NOT_THE_LEADER);
     }
-    Object record = kafka.create("clients.producer.ProducerRecord", topic, Integer.toString(id));
+    Object record =
+        kafka.create("clients.producer.ProducerRecord", topic, Integer.toString(recordId));
     return kafka.await(kafka.call(producer(), "send", record));
   }
 
@@ -87,12 +97,14 @@ final class KafkaClient implements Connections.Client {
 
   /** Creates a topic with the default replication factor. */
   Object createTopic(String topic) throws IOException {
+    // The arguments are the number of partitions and the replication factor.
     Object request =
         kafka.create("clients.admin.NewTopic", topic, Optional.of(1), Optional.empty());
     return adminRequest("createTopics", List.of(request));
   }
 
   Object createTopic(String topic, List<Integer> replicas) throws IOException {
+    // The map assigns the only partition, 0, to the brokers with these ids.
     Object request = kafka.create("clients.admin.NewTopic", topic, Map.of(0, replicas));
     return adminRequest("createTopics", List.of(request));
   }

@@ -47,9 +47,15 @@ final class KafkaDriver extends Driver {
                     ACKS.getOrDefault(setup.value("acknowledged-by"), "all")));
   }
 
+  /**
+   * Starts the nodes that are down. The first call, which finds no members, also creates the
+   * controllers; later calls only add brokers.
+   */
   @Override
   public void start() throws IOException {
+    // The number is 0 if the repository shows no controllers; a separate one is added then.
     int voterCount = setup.number("controllers");
+    // The brokers can be the controllers only if there are enough of them.
     boolean hasSeparateControllers =
         voterCount == 0 || voterCount > setup.members() || setup.isOn("separate-controllers");
     // The quorum is static, so brokers that join later do not vote.
@@ -95,6 +101,7 @@ final class KafkaDriver extends Driver {
   @Override
   public Duration patience() {
     // The session starts again if the controller fails, too; its election also takes time.
+    // A single broker has no failover to wait for.
     return KafkaNodes.SESSION_TIMEOUT.multipliedBy(setup.members() == 1 ? 1 : 3);
   }
 
@@ -116,6 +123,7 @@ final class KafkaDriver extends Driver {
 
   @Override
   public Node leader() throws IOException {
+    // Offset commits are written to Kafka's internal topic, so its leader is the one that counts.
     int id =
         describe(load == Load.OFFSET_COMMITS ? OFFSETS_TOPIC : TOPIC)
             .map(Partition::leader)
@@ -139,6 +147,7 @@ final class KafkaDriver extends Driver {
             switch (load) {
               case OFFSET_COMMITS -> client.commit(TOPIC, id);
               case NEW_TOPICS -> client.createTopic("topic-" + id);
+              // Broker ids start at 1.
               default -> client.produce(TOPIC, members.indexOf(member) + 1, id);
             });
   }
@@ -150,8 +159,11 @@ final class KafkaDriver extends Driver {
 
   @Override
   void migrate(Setup earlier) throws IOException {
+    // Only a test of offset commits uses the offsets topic. Kafka creates that topic only if there
+    // are enough brokers for its replication factor.
     boolean canCreateOffsetsTopic =
         load == Load.OFFSET_COMMITS && earlier.number(OFFSETS_FACTOR_KEY) <= earlier.members();
+    // With fewer replicas than min.insync.replicas, every commit is refused.
     boolean isBelowMinimum =
         earlier.number(OFFSETS_FACTOR_KEY) < earlier.number("min.insync.replicas");
     Map<String, String> changed = setup.since(earlier);
@@ -159,6 +171,7 @@ final class KafkaDriver extends Driver {
     if (canCreateOffsetsTopic && !isBelowMinimum) {
       retry("the offsets topic exists", client -> client.commit(TOPIC, 0));
     } else if (load == Load.OFFSET_COMMITS && changed.containsKey(OFFSETS_FACTOR_KEY)) {
+      // No commit could succeed, so the topic is left to be created with the new factor.
       Node.stop(members); // brokers read this setting only when they start
     }
     disconnect();
@@ -172,6 +185,10 @@ final class KafkaDriver extends Driver {
     }
   }
 
+  /**
+   * Raises the replicas of a topic, if it exists, to the factor in the setting {@code factorKey},
+   * and waits until they are in sync.
+   */
   private void replicate(String topic, String factorKey) {
     Deadline.await(
         topic + " has its replicas",

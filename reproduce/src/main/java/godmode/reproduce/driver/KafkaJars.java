@@ -15,7 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The jars of one version of Kafka. */
+/**
+ * The jars of one version of Kafka.
+ *
+ * @param version the release, such as {@code 3.9.1}
+ * @param files the server's jar and all its dependencies
+ */
 record KafkaJars(String version, List<Path> files) {
   private static final String DEFAULT_VERSION = "3.9.1";
   private static final VersionRange WITH_KRAFT = VersionRange.of(">=3.3");
@@ -49,6 +54,7 @@ record KafkaJars(String version, List<Path> files) {
         .map(RELEASE::matcher)
         .filter(Matcher::matches)
         .map(it -> it.group(1) + (it.group(2) == null ? ".0" : it.group(2)))
+        // The tests run Kafka without ZooKeeper, which older releases do not support in production.
         .filter(WITH_KRAFT::includes)
         .orElse(DEFAULT_VERSION);
   }
@@ -79,6 +85,7 @@ record KafkaJars(String version, List<Path> files) {
                         "Maven is not installed; install it, or unpack Kafka and use --programs"));
     // Maven runs here and not in the repository, whose .mvn folder could load code.
     WorkFolder temporary = new WorkFolder(Files.createDirectories(folder.getParent()));
+    // This deletes the work folders of killed runs, which need no further cleanup.
     temporary.removeAbandoned(unused -> {});
     Path workDirectory = temporary.path();
     // An own .mvn folder keeps Maven from looking for one in the parent folders.

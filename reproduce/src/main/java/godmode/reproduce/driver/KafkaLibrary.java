@@ -116,6 +116,7 @@ final class KafkaLibrary {
   }
 
   private static boolean accepts(Class<?> parameter, Object argument) {
+    // Reflection boxes the arguments; the calls that are made pass only numbers as primitives.
     return parameter.isInstance(argument)
         || (parameter.isPrimitive() && argument instanceof Number);
   }

@@ -81,6 +81,7 @@ final class KafkaNodes {
     for (Roles roles : stoppedNodes) {
       Path propertiesFile =
           sandbox.write(roles.node().name() + ".properties", properties(roles, setup));
+      // A node without a data directory is new or has lost its data, and KRaft needs it formatted.
       if (!Files.exists(roles.node().data())) {
         format(roles, propertiesFile);
       }
@@ -90,13 +91,18 @@ final class KafkaNodes {
   }
 
   /** The storage tool takes seconds, so it runs once, and every node gets a copy of its output. */
-  private void format(Roles roles, Path settings) throws IOException {
+  private void format(Roles roles, Path propertiesFile) throws IOException {
     Path template = sandbox.path("formatted");
     if (!Files.exists(template)) {
       sandbox.run(
           "kafka-storage",
           javaCommand(
-              "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", settings.toString()));
+              "kafka.tools.StorageTool",
+              "format",
+              "-t",
+              CLUSTER_ID,
+              "-c",
+              propertiesFile.toString()));
       Files.move(roles.node().data(), template);
     }
     String name = roles.node().name();
@@ -135,7 +141,9 @@ final class KafkaNodes {
                         .stream())
             .collect(Collectors.joining(","));
     List<String> lines = new ArrayList<>();
+    // These are the repository's settings that the server gets unchanged.
     setup.passed().forEach((key, value) -> lines.add(key + "=" + value));
+    // Before Kafka 3.9, a node that is only a controller has nothing to advertise.
     if (!advertised.isEmpty()) {
       lines.add("advertised.listeners=" + String.join(",", advertised));
     }
