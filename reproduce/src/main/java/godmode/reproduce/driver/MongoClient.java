@@ -32,6 +32,9 @@ public final class MongoClient extends TcpClient {
   /**
    * Runs a command. In the reply, arrays are objects with the keys "0", "1" and so on.
    *
+   * @param subject the value of the command's own field, such as the collection of an {@code
+   *     insert}; 1 for commands that take none
+   * @param arguments the other fields of the command
    * @throws IOException if the command, a write or its write concern fails
    */
   public JsonNode call(Duration timeout, String command, Object subject, Map<String, ?> arguments)
@@ -52,6 +55,7 @@ public final class MongoClient extends TcpClient {
     in.readFully(body);
     JsonNode reply =
         decode(ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).position(HEADER_BYTES));
+    // This refusal gets a fixed message, which tells the caller to try another member.
     if (reply.path("codeName").asText().equals("NotWritablePrimary")) {
       throw new IOException(Driver.NOT_THE_LEADER);
     }

@@ -31,7 +31,9 @@ final class MongoDriver extends Driver {
   private static final Map<String, Object> WRITE_CONCERNS =
       Map.of("majority", "majority", "leader", 1, "none", 0);
 
+  /** The {@code mongod} executable. */
   private final Path program;
+
   private final boolean isReplicaSet;
   private final List<Node> arbiters = new ArrayList<>();
 
@@ -44,6 +46,8 @@ final class MongoDriver extends Driver {
   MongoDriver(Context context, Path program) {
     super(context);
     this.program = program;
+    // The inherited setup holds the settings of the experiment. A single node runs as a standalone
+    // server.
     this.isReplicaSet = setup.members() + setup.number("arbiters") > 1;
   }
 
@@ -62,6 +66,8 @@ final class MongoDriver extends Driver {
     }
     memberConfigs.keySet().forEach(Node::awaitListening);
     Node first = members.get(0);
+    // A standalone server needs no initiation, and a member that reports a set name already has had
+    // it. The first configuration has version 1.
     Deadline.await(
         "the replica set is initiated",
         () ->
@@ -70,10 +76,16 @@ final class MongoDriver extends Driver {
                 || call(first, "replSetInitiate", configuration(1), Map.of()).has("ok"));
   }
 
+  /**
+   * Registers a node that is not running yet.
+   *
+   * @param options additional fields for its entry in the replica set configuration
+   */
   private Node add(String name, Map<String, Object> options) throws IOException {
     Node node = network.add(name);
     Map<String, Object> entry = new HashMap<>(options);
     entry.put("_id", network.nodes().size());
+    // The members address each other through proxies, which can simulate a partition.
     entry.put("host", HOST + ":" + network.proxy(node, node.port()));
     memberConfigs.put(node, entry);
     return node;
@@ -111,11 +123,16 @@ final class MongoDriver extends Driver {
         : List.of();
   }
 
+  /** How long a failover takes at most; a standalone server has none to wait for. */
   @Override
   public Duration patience() {
     return ELECTION_TIMEOUT.multipliedBy(isReplicaSet ? 3 : 1);
   }
 
+  /**
+   * Whether every other member is a secondary with the primary's last write, and every arbiter
+   * knows the primary.
+   */
   @Override
   boolean isSettled() throws IOException {
     Node leader = leader();
@@ -152,6 +169,7 @@ final class MongoDriver extends Driver {
     arguments.put("$db", NAME);
     arguments.put("documents", List.of(Map.of("_id", id)));
     Object writeConcern = WRITE_CONCERNS.get(setup.value("acknowledged-by"));
+    // The value "default" has no entry, and leaves the write concern to the server.
     if (writeConcern != null) {
       arguments.put("writeConcern", Map.of("w", writeConcern));
     }
@@ -186,12 +204,14 @@ final class MongoDriver extends Driver {
       Map<String, Object> entry = Objects.requireNonNull(memberConfigs.get(node));
       entry.put("votes", 1);
       reconfigure();
+      // The new voter replaces an arbiter that the changed setup no longer has.
       if (setup.number("arbiters") < arbiters.size()) {
         Node arbiter = arbiters.remove(0);
         memberConfigs.remove(arbiter);
         reconfigure();
         arbiter.kill();
       }
+      // Only now may the new member be elected.
       entry.put("priority", 1);
       reconfigure();
     }
@@ -209,6 +229,7 @@ final class MongoDriver extends Driver {
   }
 
   private JsonNode hello(Node node) throws IOException {
+    // The 1 is the conventional value of a command without a parameter.
     return call(node, "hello", 1, Map.of());
   }
 

@@ -26,6 +26,7 @@ final class PostgresDriver extends Driver {
   /** The connections that the load {@code CONNECTIONS} keeps open. */
   private final List<PostgresClient> heldConnections = new ArrayList<>();
 
+  /** The port of the proxy through which standbys reach the primary; 0 until the first start. */
   private int primaryProxyPort;
 
   PostgresDriver(Context context, Path programs) {
@@ -100,6 +101,7 @@ final class PostgresDriver extends Driver {
 
   private void configure(Node member) throws IOException {
     List<String> lines = new ArrayList<>();
+    // passed() holds the settings from the repository that the server gets unchanged.
     setup.passed().forEach((key, value) -> lines.add(key + " = " + value));
     int standbys = setup.number("synchronous-standbys");
     if (standbys > 0) {
@@ -127,6 +129,7 @@ final class PostgresDriver extends Driver {
     return List.of();
   }
 
+  /** How long to wait for writes to resume after a fault, which takes longer with standbys. */
   @Override
   public Duration patience() {
     return Duration.ofSeconds(setup.members() == 1 ? 3 : 6);
@@ -137,6 +140,7 @@ final class PostgresDriver extends Driver {
     String upToDateStandbys =
         "select pid from pg_stat_replication"
             + " where state = 'streaming' and replay_lsn >= pg_current_wal_flush_lsn()";
+    // Every member except the primary must be a standby that has caught up.
     return admin(leader(), upToDateStandbys).size() == members.size() - 1;
   }
 
@@ -148,6 +152,8 @@ final class PostgresDriver extends Driver {
   @Override
   public void write(Node member, Load load, int id) throws IOException {
     String insert = "insert into records values (" + id + ")";
+    // This load exhausts max_connections: each write opens a connection and keeps it. The shared
+    // connections are closed so that they take no slot.
     if (load == Load.CONNECTIONS) {
       clients.close();
       PostgresClient client = connect(member);
@@ -183,6 +189,7 @@ final class PostgresDriver extends Driver {
     return new PostgresClient(member.port(), "app", sandbox.password());
   }
 
+  /** Runs SQL as the superuser on a connection of its own, and returns the first column. */
   private List<String> admin(Node member, String sql) throws IOException {
     if (!member.isRunning()) {
       throw new IOException(member + " is down");

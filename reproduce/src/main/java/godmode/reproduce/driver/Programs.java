@@ -29,10 +29,19 @@ public final class Programs {
   private final List<Path> givenFolders;
   private final SearchPath path;
   private final Path cache;
+
+  /** Asks the user whether the described download may happen. */
   private final Predicate<String> consent;
+
+  /** The installations found so far, by technology and requested version. */
   private final Map<String, Installation> installationsByKey = new HashMap<>();
 
-  /** A product that can be run here. */
+  /**
+   * A product that can be run here.
+   *
+   * @param name the product's display name, such as {@code Valkey}
+   * @param driver creates the driver that runs a cluster of it
+   */
   public record Installation(
       String name, String version, Function<Driver.Context, Driver> driver) {}
 
@@ -130,6 +139,7 @@ public final class Programs {
             .find("postgres")
             .orElseThrow(() -> missing("postgres", "postgresql", "postgresql"))
             .toRealPath();
+    // Resolving the empty sibling gives the folder of the program.
     Path folder = program.resolveSibling("");
     return new Installation(
         "PostgreSQL", versionOf(program), context -> new PostgresDriver(context, folder));

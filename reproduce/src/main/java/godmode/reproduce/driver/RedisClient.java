@@ -63,6 +63,7 @@ final class RedisClient extends TcpClient {
         int length = Integer.parseInt(line);
         if (length >= 0) {
           reply.add(new String(in.readNBytes(length), UTF_8));
+          // Skips the line break after the string.
           line();
         }
       }

@@ -20,12 +20,20 @@ import java.util.stream.Collectors;
 
 /** Redis or Valkey: a primary, its replicas and Sentinels. */
 final class RedisDriver extends Driver {
+
+  /** The name under which the Sentinels know the primary. */
   private static final String MONITORED_NAME = "primary";
+
   private static final String LARGE_VALUE = "x".repeat(8192);
 
   private final Path program;
   private final List<Node> sentinels = new ArrayList<>();
+
+  /**
+   * The port of each node's proxy, through which other nodes reach it so that it can be cut off.
+   */
   private final Map<Node, Integer> proxyPorts = new HashMap<>();
+
   private final Connections<RedisClient> clients =
       new Connections<>(node -> new RedisClient(node.port(), sandbox.password()));
 
@@ -63,6 +71,12 @@ final class RedisDriver extends Driver {
     }
   }
 
+  /**
+   * Starts a member or Sentinel, and waits until it listens.
+   *
+   * @param roleLines the configuration lines that are specific to a member or a Sentinel
+   * @param options additional command-line options
+   */
   private void launch(Node node, List<String> roleLines, List<String> options) throws IOException {
     List<String> lines = new ArrayList<>(roleLines);
     lines.add("bind " + HOST);
@@ -79,7 +93,10 @@ final class RedisDriver extends Driver {
 
   private List<String> memberLines(Node member) {
     List<String> lines = new ArrayList<>();
+    // passed() holds the settings from the repository that the server gets unchanged.
     setup.passed().forEach((key, value) -> lines.add(key + " " + value));
+    // Of "save" and "maxmemory" the setup only knows whether they are set, so fixed values stand
+    // in.
     lines.add(setup.isOn("save") ? "save 3600 1" : "save \"\"");
     lines.add("maxmemory " + (setup.isOn("maxmemory") ? "8mb" : "0"));
     lines.add("repl-diskless-sync-delay 0");
@@ -138,6 +155,8 @@ final class RedisDriver extends Driver {
       peers.replaceAll(flags -> flags.replace(",master_down", ""));
       peers.addAll(call(sentinel, "SENTINEL", "SLAVES", MONITORED_NAME));
       // The replies list names and values in turn, so a value follows its name.
+      // Each Sentinel must see the current primary as healthy, and all other Sentinels and replicas
+      // too. A healthy peer has its bare role as its flags.
       if (!primaryFields.get(primaryFields.indexOf("flags") + 1).equals("master")
           || !primaryFields
               .get(primaryFields.indexOf("port") + 1)
@@ -154,6 +173,7 @@ final class RedisDriver extends Driver {
     Map<String, String> primaryInfo = info(leader());
     for (Node member : members) {
       Map<String, String> memberInfo = info(member);
+      // A replica follows if it is connected, shares the primary's history, and has caught up.
       boolean follows =
           "up".equals(memberInfo.get("master_link_status"))
               && Objects.equals(memberInfo.get("master_replid"), primaryInfo.get("master_replid"))
@@ -161,6 +181,7 @@ final class RedisDriver extends Driver {
       boolean isSaving =
           "1".equals(memberInfo.get("aof_rewrite_in_progress"))
               || "1".equals(memberInfo.get("aof_rewrite_scheduled"));
+      // The cluster is not at rest while a member rewrites its append-only file, or a replica lags.
       if (isSaving || (!follows && members.indexOf(member) != primaryIndex)) {
         return false;
       }
@@ -195,6 +216,8 @@ final class RedisDriver extends Driver {
   @Override
   public List<Node> machineOf(Node member) {
     int index = members.indexOf(member);
+    // Unless Sentinels have machines of their own, the nth runs beside the nth member, as far as
+    // there are enough.
     return setup.isOn("separate-sentinels") || index >= sentinels.size()
         ? List.of(member)
         : List.of(member, sentinels.get(index));

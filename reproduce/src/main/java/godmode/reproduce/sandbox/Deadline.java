@@ -11,6 +11,8 @@ public final class Deadline {
   private static final long LONGEST_POLL_MILLIS = 700;
 
   private final long endNanos;
+
+  /** The last failure to answer, as a suffix for the timeout message; empty if there was none. */
   private String lastError = "";
 
   /** A question to a server. A failure to answer counts as "not yet". */

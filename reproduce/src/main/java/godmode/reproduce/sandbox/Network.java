@@ -24,6 +24,8 @@ public final class Network implements AutoCloseable {
   private final List<Node> nodes = new CopyOnWriteArrayList<>();
   private final List<ServerSocket> proxies = new CopyOnWriteArrayList<>();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+
+  /** The nodes on one side of the current partition; empty if there is none. */
   private volatile Set<Node> isolated = Set.of();
 
   public Network(Sandbox sandbox) {
@@ -105,7 +107,11 @@ public final class Network implements AutoCloseable {
     private final Socket incoming;
     private final Socket outgoing = new Socket();
     private final Node target;
+
+    /** The node that opened the connection; empty if it is unknown. */
     private volatile Optional<Node> caller = Optional.empty();
+
+    /** Whether the operating system has been asked for the caller. */
     private volatile boolean isLookedUp;
 
     Connection(Socket incoming, Node target) {
@@ -114,6 +120,8 @@ public final class Network implements AutoCloseable {
     }
 
     void open(int port) throws IOException {
+      // Returning closes the connection: one that a partition has stalled, or one to a stopped
+      // node.
       if (stalls() || !target.isRunning()) {
         return;
       }

@@ -49,11 +49,17 @@ public final class Sandbox implements AutoCloseable {
 
   private final List<Server> servers = new ArrayList<>();
   private final Set<Integer> usedPorts = new HashSet<>();
+
+  /** The thread that runs the experiment; it is interrupted when the JVM shuts down. */
   private final Thread owner = Thread.currentThread();
+
   private final Thread hook = new Thread(this::abort, "sandbox");
   private final Sockets sockets = new Sockets(this);
   private final String password = HexFormat.of().formatHex(randomBytes());
+
+  /** The processes that run to completion, such as initdb, as opposed to servers. */
   private final List<Server> tools = new ArrayList<>();
+
   private boolean isClosed;
 
   public Sandbox() throws IOException {
@@ -62,6 +68,7 @@ public final class Sandbox implements AutoCloseable {
     }
     work = new WorkFolder(Path.of(System.getProperty("java.io.tmpdir")));
     folder = work.path();
+    // The folder was just created, so its owner is the user of this process.
     isRoot = Files.getAttribute(folder, "unix:uid").equals(0);
     Optional<Path> setpriv = SearchPath.ofProcess().find("setpriv");
     if (isRoot && setpriv.isEmpty()) {
@@ -90,12 +97,17 @@ public final class Sandbox implements AutoCloseable {
 
   private void removeOldSegments(Path abandoned) {
     try {
-      removeSegments(abandoned, true);
+      removeSegments(abandoned, /* isOld= */ true);
     } catch (IOException | Inconclusive failure) {
       // What an earlier run left must not stop this one.
     }
   }
 
+  /**
+   * Removes the shared memory segments that killed PostgreSQL servers of a run have left.
+   *
+   * @param isOld whether the run is an earlier one, whose segment IDs may have been reused
+   */
   private void removeSegments(Path runFolder, boolean isOld) throws IOException {
     for (String id : SharedMemory.of(runFolder, isOld)) {
       outputOf("ipcrm", List.of("-m", id));
@@ -306,11 +318,12 @@ public final class Sandbox implements AutoCloseable {
     try {
       tools.forEach(Server::abort);
       servers.forEach(Server::kill);
-      removeSegments(folder, false);
+      removeSegments(folder, /* isOld= */ false);
     } catch (IOException failure) {
       throw new Inconclusive("cannot clean up: " + failure.getMessage(), failure);
     } finally {
       isClosed = true;
+      // Deleting is retried for as long as it fails with an IOException.
       Deadline.await(
           folder + " is deleted",
           () -> {

@@ -34,7 +34,9 @@ final class SharedMemory {
         if (lines.size() > SEGMENT_LINE && lines.get(SEGMENT_LINE).matches(" *\\d+ +\\d+")) {
           // The line holds the key and then the id, as in "  5432001     32768".
           String id = lines.get(SEGMENT_LINE).replaceFirst(".* ", "");
-          // A server in single-user mode, as during initdb, writes its process id negated.
+          // Where Linux lists the segments, the creator must be the server in the first line; a
+          // server in single-user mode, as during initdb, writes its process ID negated. Elsewhere
+          // only the current run is trusted.
           if (Files.exists(SEGMENTS) ? wasCreatedBy(id, lines.get(0).replace("-", "")) : !isOld) {
             ids.add(id);
           }

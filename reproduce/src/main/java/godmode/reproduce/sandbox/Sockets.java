@@ -41,6 +41,9 @@ final class Sockets {
 
   record Listener(int port, boolean isLoopback) {}
 
+  /**
+   * A socket in /proc/net/tcp; {@code address} is the local one, in the kernel's hexadecimal form.
+   */
   private record Row(String address, int port, int remotePort, String state, String inode) {}
 
   Sockets(Sandbox sandbox) {
@@ -143,6 +146,7 @@ final class Sockets {
   private static List<Row> rows() throws IOException {
     List<Row> rows = new ArrayList<>();
     for (Path table : List.of(TABLE, TABLE_6)) {
+      // A missing table, as without IPv6, is treated as one with only its header line.
       List<String> lines = Files.exists(table) ? Files.readAllLines(table) : List.of("");
       // After the header, column 1 is the local address, 2 the remote one, 3 the state and 9 the
       // inode.

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  */
 public final class WorkFolder implements AutoCloseable {
   private static final String PREFIX = "godmode-reproduce-";
+
+  /** The name of the file that lists the processes of a run. */
   private static final String RECORD = "godmode-processes";
 
   /** Closing any channel of a file drops the lock, so this process never opens its own again. */

@@ -6,8 +6,12 @@ import java.util.Map;
 /**
  * What a rule predicts for one scenario.
  *
- * @param when conditions on the setup; of the claims of a rule, the first that applies counts
- * @param fix the part of the rule's fix that the finding does not state as new values
+ * @param rule the name of the rule
+ * @param when conditions by setting, such as {@code members: >1}; of the claims of a rule, the
+ *     first that applies counts
+ * @param scenario the name of the fault scenario that shows the harm
+ * @param fix changes by setting, such as {@code members: >=3}: the part of the rule's fix that the
+ *     finding does not state as new values
  */
 public record Claim(
     String rule, Map<String, String> when, String scenario, Harm harm, Map<String, String> fix) {

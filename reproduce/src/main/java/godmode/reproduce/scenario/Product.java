@@ -6,11 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The data file of one driver.
+ * Describes the experiments that can be run with one product, such as Redis.
  *
- * @param technologies the ids of the catalog that the driver runs
- * @param settings the allow list
- * @param unsupported setups that the driver cannot build, by the reason
+ * @param id the name of its YAML file, without the extension
+ * @param technologies the IDs of the technologies that its driver runs, such as redis and valkey
+ * @param settings the only settings whose values may be taken from a repository
+ * @param unsupported the setups that the driver cannot build: by the reason, the conditions on
+ *     settings that identify them
+ * @param scenarios the sequences of faults and writes that can be run
+ * @param claims which harm each rule predicts in which scenario
  */
 public record Product(
     String id,
@@ -44,16 +48,19 @@ public record Product(
         .findFirst();
   }
 
+  /** Whether some experiment with this product demonstrates the rule. */
   public boolean shows(String rule) {
     return claims.stream().anyMatch(claim -> claim.rule().equals(rule));
   }
 
+  /** The first claim of a rule whose conditions on the settings hold. */
   public Optional<Claim> claim(String rule, Setup setup) {
     return claims.stream()
         .filter(it -> it.rule().equals(rule) && setup.meets(it.when()))
         .findFirst();
   }
 
+  /** The first variant of a scenario whose conditions on the settings hold. */
   public Optional<Scenario> scenario(String name, Setup setup) {
     return scenarios.stream()
         .filter(it -> it.name().equals(name) && setup.meets(it.when()))

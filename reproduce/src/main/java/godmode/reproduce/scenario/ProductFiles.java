@@ -46,9 +46,13 @@ final class ProductFiles {
     String key = entry.text("key");
     return new Setting(
         key,
+        // "facts" names the detected values that give the setting; by default, that is the key
+        // itself.
         entry.optional("facts").isPresent() ? entry.texts("facts") : List.of(key),
         entry.text("type"),
         entry.text("default"),
+        // With "passed", the server gets the value unchanged; the key is only written as "passed:
+        // true".
         entry.optional("passed").isPresent());
   }
 

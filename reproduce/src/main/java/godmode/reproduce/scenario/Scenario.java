@@ -9,11 +9,13 @@ import java.util.Optional;
  * What is done to a cluster between the healthy writes at the start and the read at the end.
  *
  * @param name scenarios that share a name are variants; the first whose conditions hold applies
- * @param says what happens, as a clause
+ * @param says what happens, as a clause, such as "a secondary is killed"
  * @param fault the fault of the failure analysis that it injects, if any
- * @param when conditions on the setup
- * @param attempts how many writes {@link Step#FILL} tries, as a number or a setting
- * @param overrides settings that are changed for the test
+ * @param when conditions by setting, such as {@code members: >1}
+ * @param load the kind of write that is sent
+ * @param attempts how many writes {@link Step#FILL} tries, as a number or the key of a setting
+ * @param overrides the values of settings that are changed for the test, by key
+ * @param steps the actions in order, such as killing a member and writing
  */
 public record Scenario(
     String name,

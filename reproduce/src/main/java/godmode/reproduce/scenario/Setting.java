@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 /**
  * An entry of the allow list: a value that may be taken from a repository.
  *
- * @param facts the attributes or settings of the product that give it, the first that is set wins
+ * @param key the name of the setting, such as {@code maxmemory}
+ * @param facts the names under which the analysis of the repository records its value; the first
+ *     that is set wins
  * @param type a range such as {@code 1..7}, words such as {@code yes|no}, or {@code nonzero}
  * @param standard the value if no file sets one
  * @param isPassed whether the server gets it under this key; else the driver interprets it
@@ -52,9 +54,11 @@ public record Setting(
       if (ZERO.matcher(value).matches() || value.equals("no")) {
         return Optional.of("no");
       }
+      // Besides a quantity, "yes" is accepted, so that a parsed value can be parsed again.
       return Optional.of("yes")
           .filter(yes -> yes.equals(value) || QUANTITY.matcher(value).matches());
     }
+    // A word also matches another spelling of the same boolean, as "true" does "yes".
     return List.of(type.split("\\|", -1)).stream()
         .filter(word -> BooleanSettingParser.isSame(value, word))
         .findFirst();

@@ -18,6 +18,8 @@ public final class Setup {
   private static final Pattern TERM = Pattern.compile("([a-z][a-z._-]*[a-z])([+-]\\d+)?");
 
   private final Product product;
+
+  /** The value of each setting, by its key. */
   private final Map<String, String> values;
 
   /** The defaults of a product. */
