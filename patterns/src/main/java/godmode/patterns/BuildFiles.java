@@ -18,7 +18,13 @@ import java.util.stream.Stream;
  * @param libraries the dependencies, without duplicates
  */
 public record BuildFiles(boolean spring, List<Library> libraries) {
-  /** The model for templates. */
+
+  /**
+   * The model for templates.
+   *
+   * @param packageName the Java package of the generated code
+   * @param name the name of the new project
+   */
   public record Facts(BuildFiles build, String packageName, String name) {
     /** Whether it is a project for Spring Boot. */
     public boolean spring() {
@@ -84,7 +90,7 @@ public record BuildFiles(boolean spring, List<Library> libraries) {
 
   /** For {@code <dependencies>} of a {@code pom.xml}. */
   public String maven() {
-    return render("dependencies.ftl", "", "");
+    return render("dependencies.ftl", /* packageName= */ "", /* name= */ "");
   }
 
   private String render(String template, String packageName, String name) {
@@ -98,6 +104,7 @@ public record BuildFiles(boolean spring, List<Library> libraries) {
   }
 
   private String gradle(Library library) {
+    // Spring Boot manages the versions of the libraries that it knows.
     String version = spring && library.comesWithSpringBoot() ? "" : ":" + library.version();
     return "    " + library.scope().gradle() + "(\"" + library.name() + version + "\")\n";
   }

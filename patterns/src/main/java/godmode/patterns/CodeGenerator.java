@@ -11,13 +11,14 @@ import java.util.stream.IntStream;
 import javax.lang.model.SourceVersion;
 
 /**
- * Generates the files of patterns.
+ * Generates the files of patterns, which are templates for code with tests, or for deployments.
  *
- * @param packageName where classes are
+ * @param packageName the Java package of the generated classes
  * @param members the cluster size; odd, because one more member tolerates no additional failure
  * @param name the cluster's name; if empty, it is named after its product
- * @param zones that a cluster is spread over
- * @param leftOut mechanisms to omit, so that tests can prove that their absence is detected
+ * @param zones the availability zones that a cluster is spread over
+ * @param leftOut the names of safety mechanisms to omit, so that tests can prove that their absence
+ *     is detected
  */
 public record CodeGenerator(
     String packageName, int members, Optional<String> name, Zones zones, Set<String> leftOut) {
@@ -33,7 +34,8 @@ public record CodeGenerator(
   /**
    * A group of members that may fail together.
    *
-   * @param zone empty if no zones were named
+   * @param members the number of members in the rack
+   * @param zone the name of its zone; empty if no zones were named
    */
   public record Rack(String name, int members, String zone) {}
 
@@ -124,9 +126,9 @@ public record CodeGenerator(
   }
 
   /**
-   * The code and its tests, or the files to deploy.
+   * Returns the code and its tests, or the files to deploy.
    *
-   * @param flavour one of the pattern's
+   * @param flavour the language or framework to generate for; the pattern must support it
    */
   public List<SourceFile> of(Pattern pattern, Flavour flavour) {
     FreemarkerTemplateLoader templates =

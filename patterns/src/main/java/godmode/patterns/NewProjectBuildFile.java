@@ -11,8 +11,10 @@ public final class NewProjectBuildFile {
   private NewProjectBuildFile() {}
 
   /**
-   * The build file, if one is needed.
+   * Returns the build file, if one is needed. Python code and deployment files need none.
    *
+   * @param patterns the code patterns that are generated into the folder
+   * @param flavour their language or framework
    * @param directory the folder's name, which becomes the project's name
    */
   public static Optional<CodeGenerator.SourceFile> of(

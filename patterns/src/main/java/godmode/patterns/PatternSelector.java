@@ -16,7 +16,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Selects the patterns that a design record calls for. */
+/**
+ * Selects the patterns (templates for generated code or deployments) that a design record calls
+ * for. A design record is the file with a team's design decisions, each at a dotted path such as
+ * {@code stores.orders.technology}.
+ */
 public final class PatternSelector {
 
   /** The patterns of each of these themes are alternatives, of which a user needs only one. */
@@ -37,9 +41,9 @@ public final class PatternSelector {
   /**
    * A declared value and the patterns that it calls for.
    *
-   * @param path of the value
-   * @param at where it stands, if in a file
-   * @param patterns all of them; among deployments and among replicated types, any one is enough
+   * @param path the dotted path of the value in the design record
+   * @param at where the value is written, if in a file
+   * @param patterns the patterns to generate; if they are alternatives, any one is enough
    */
   public record Followed(
       String path, String value, Optional<SourceLocation> at, List<Pattern> patterns) {
@@ -59,8 +63,8 @@ public final class PatternSelector {
    * A cluster as the design record declares it.
    *
    * @param name a valid Kubernetes and Compose name
-   * @param members as declared; possibly an unsupported size
-   * @param at where it is declared, if in a file
+   * @param members the number of members as written, which may be an unsupported size
+   * @param at where that number is declared, if in a file
    */
   public record Deployed(String name, Optional<String> members, Optional<SourceLocation> at) {}
 
@@ -93,9 +97,14 @@ public final class PatternSelector {
     return selections;
   }
 
-  private static boolean isMet(Pattern pattern, String path, String text) {
+  /**
+   * Whether the value at this path of the design record is one of the decisions that call for the
+   * pattern.
+   */
+  private static boolean isMet(Pattern pattern, String path, String declaredValue) {
     return pattern.decisions().stream()
-        .anyMatch(decision -> matchesPath(decision.path(), path) && decision.isMetBy(text));
+        .anyMatch(
+            decision -> matchesPath(decision.path(), path) && decision.isMetBy(declaredValue));
   }
 
   private static boolean matchesPath(String pathPattern, String path) {
@@ -116,6 +125,7 @@ public final class PatternSelector {
       String path = "stores." + DesignRecordKey.key(store);
       Optional<String> technology = declared.text(path + ".technology");
       if (technology.filter(product -> isMet(pattern, path + ".technology", product)).isPresent()) {
+        // A store without its own node count uses the size of the system's consensus group.
         Optional<DeclaredValues.Declared> nodes =
             declared.at(path + ".nodes").or(() -> declared.at("consensus.members"));
         clusters.add(
