@@ -28,9 +28,14 @@ import javax.net.ssl.TrustManagerFactory;
 final class ApiServer implements AutoCloseable {
   private static final int START_SECONDS = 180;
 
+  /** The working directory of all processes, with their keys, data and logs. */
   private final Path folder = Files.createTempDirectory("apiserver");
+
   private final List<Process> processes = new ArrayList<>();
+
+  /** The bearer token of the administrator. */
   private final String token = UUID.randomUUID().toString();
+
   private final int port = freePort();
   private HttpClient client = HttpClient.newHttpClient();
 
@@ -147,7 +152,11 @@ final class ApiServer implements AutoCloseable {
     return send("PATCH", path(object) + query, "application/apply-patch+yaml", object.toString());
   }
 
-  /** Changes an object or its status as a controller would. */
+  /**
+   * Changes an object or its status as a controller would.
+   *
+   * @param subresource {@code /status}, or empty for the object itself
+   */
   void patch(JsonNode object, String subresource, String patch)
       throws IOException, InterruptedException {
     String path = path(object) + subresource + "?fieldManager=controller";
@@ -166,16 +175,17 @@ final class ApiServer implements AutoCloseable {
         + version
         + (namespace.isEmpty() ? "/" : "/namespaces/" + namespace + "/")
         + kind
+        // The path has the plural of the kind, as in "ingresses" or "pods".
         + (kind.endsWith("s") ? "es/" : "s/")
         + object.at("/metadata/name").asText();
   }
 
-  HttpResponse<String> send(String method, String path, String type, String body)
+  HttpResponse<String> send(String method, String path, String contentType, String body)
       throws IOException, InterruptedException {
     return client.send(
         HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + path))
             .header("Authorization", "Bearer " + token)
-            .header("Content-Type", type)
+            .header("Content-Type", contentType)
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build(),
         HttpResponse.BodyHandlers.ofString());

@@ -21,16 +21,18 @@ public final class ApiServerAnswers {
     List<String> lines = new ArrayList<>();
     try (ApiServer server = new ApiServer()) {
       server.start();
+      // These are the objects that the drawn ones refer to, such as their namespace.
       for (JsonNode object : DrawnManifestEdit.SURROUNDINGS) {
-        server.apply(object, false);
+        server.apply(object, /* isDryRun= */ false);
       }
       for (int number = 0; lines.size() < count; number++) {
         DrawnManifestEdit edit = DrawnManifestEdit.draw(seed, number);
         // Only the step is in question, so both objects must be valid on their own.
-        if (isAccepted(server.apply(edit.after(), true))
-            && isAccepted(server.apply(edit.before(), false))) {
+        if (isAccepted(server.apply(edit.after(), /* isDryRun= */ true))
+            && isAccepted(server.apply(edit.before(), /* isDryRun= */ false))) {
           bindIfClaim(edit.before(), server);
-          lines.add(line(seed, edit, !isAccepted(server.apply(edit.after(), true))));
+          lines.add(
+              line(seed, edit, !isAccepted(server.apply(edit.after(), /* isDryRun= */ true))));
         }
       }
       lines.add(0, "seed\tnumber\tanswer of " + server.version() + "\tedit");

@@ -15,20 +15,30 @@ import java.util.stream.Stream;
  * library) has a virtual host, a topic or a database of its own.
  */
 final class ClientBroker {
+
+  /** The largest message that Kafka and RabbitMQ are configured to accept. */
   static final int MESSAGE_BYTES_MAX = 30_000;
 
+  /** Limits Erlang to one scheduler without busy waiting, and to the loopback interface. */
   private static final String ERLANG_OPTIONS =
       "+S 1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false"
           + " -kernel inet_dist_use_interface {127,0,0,1}";
 
   private final Sandbox sandbox;
+
+  /** The broker: {@code rabbitmq}, {@code kafka} or {@code redis}. */
   private final String product;
+
   private final int port;
   private final List<String> formNames;
   private final List<String> command;
   private Server server;
 
-  /** Starts the broker that these forms have in common. */
+  /**
+   * Starts the broker that these forms have in common.
+   *
+   * @param kafkaJars the folder with the jars of the Kafka server
+   */
   ClientBroker(Sandbox sandbox, List<ClientForm> forms, Path kafkaJars) throws IOException {
     List<String> productAndOptions = forms.get(0).broker();
     this.sandbox = sandbox;
@@ -58,6 +68,7 @@ final class ClientBroker {
               "KAFKA_BROKERS=" + address,
               "ORDERS_TOPIC=" + form.name(),
               "CONSUMER_GROUP=" + form.name());
+      // Each form gets the Redis database with its index.
       default -> List.of("REDIS_URL=redis://" + address + "/" + formNames.indexOf(form.name()));
     };
   }
@@ -79,7 +90,8 @@ final class ClientBroker {
   }
 
   private void signal(String signal) throws IOException {
-    Stream<String> processIds = server.tree().stream().map(it -> String.valueOf(it.pid()));
+    Stream<String> processIds =
+        server.tree().stream().map(process -> String.valueOf(process.pid()));
     sandbox.run("kill", Stream.concat(Stream.of("/bin/kill", signal), processIds).toList());
   }
 

@@ -6,6 +6,8 @@ import java.time.Duration;
 /**
  * A fault that is injected while sample applications ({@link ClientForm}) send and consume orders
  * through a real broker. The last constant leaves a second consumer running, so it must stay last.
+ * A trigger in the system's {@code table} can hold one insert, which then commits with {@code
+ * pass()} or raises an error with {@code fail()}.
  */
 enum ClientFault {
   NONE,
@@ -50,6 +52,7 @@ enum ClientFault {
     void each(Step step) throws IOException;
   }
 
+  /** Whether the fault strikes while the producer commits an order to its database. */
   boolean hitsCommit() {
     return this == COMMIT_IS_SLOW || this == PRODUCER_KILLED_AFTER_COMMIT;
   }
@@ -57,7 +60,7 @@ enum ClientFault {
   /** Places orders and causes the fault. Afterwards all processes are started again. */
   void inject(ClientBroker broker, Systems systems) throws IOException {
     switch (this) {
-      case NONE -> systems.each(it -> it.placeOrders(ClientSystem.PATIENT));
+      case NONE -> systems.each(system -> system.placeOrders(ClientSystem.PATIENT));
       case COMMIT_IS_SLOW ->
           systems.each(
               system -> {
@@ -73,37 +76,38 @@ enum ClientFault {
                 system.api.start();
               });
       case MESSAGE_TOO_LARGE ->
-          systems.each(it -> it.placeOrders(MOMENT, 2 * ClientBroker.MESSAGE_BYTES_MAX));
+          // Each order gets a note of twice the size limit.
+          systems.each(system -> system.placeOrders(MOMENT, 2 * ClientBroker.MESSAGE_BYTES_MAX));
       case PRODUCER_KILLED_WHILE_SENDING -> {
         broker.pause();
-        systems.each(it -> it.placeOrdersUntilBlocked(MOMENT));
-        systems.each(it -> it.api.kill());
+        systems.each(system -> system.placeOrdersUntilBlocked(MOMENT));
+        systems.each(system -> system.api.kill());
         broker.resume();
-        systems.each(it -> it.api.start());
+        systems.each(system -> system.api.start());
       }
       case BROKER_KILLED_WHILE_SENDING -> {
         broker.pause();
-        systems.each(it -> it.placeOrders(SHORT_TIMEOUT));
+        systems.each(system -> system.placeOrders(SHORT_TIMEOUT));
         broker.killAndRestart();
       }
       case BROKER_KILLED_WHILE_QUEUED -> {
         systems.each(ClientFault::queueOrders);
         broker.killAndRestart();
-        systems.each(it -> it.worker.start());
+        systems.each(system -> system.worker.start());
       }
       case BROKER_KILLED_DURING_WORK -> {
         systems.each(ClientFault::startWork);
         broker.killAndRestart();
-        systems.each(it -> it.table.pass());
+        systems.each(system -> system.table.pass());
       }
       case CONSUMER_DOWN -> {
         systems.each(ClientFault::queueOrders);
-        systems.each(it -> it.worker.start());
+        systems.each(system -> system.worker.start());
       }
       case CONSUMER_KILLED_BEFORE_WRITE ->
-          systems.each(system -> killWorker(system, it -> it.table.fail()));
+          systems.each(system -> killWorker(system, killed -> killed.table.fail()));
       case CONSUMER_KILLED_AFTER_WRITE ->
-          systems.each(system -> killWorker(system, it -> it.table.pass()));
+          systems.each(system -> killWorker(system, killed -> killed.table.pass()));
       case WORK_FAILS ->
           systems.each(
               system -> {
@@ -134,6 +138,11 @@ enum ClientFault {
     system.idle(MOMENT);
   }
 
+  /**
+   * Kills the worker in the middle of an insert, and starts it again.
+   *
+   * @param endInsert lets the held insert commit or fail after the worker has died
+   */
   private static void killWorker(ClientSystem system, Step endInsert) throws IOException {
     startWork(system);
     system.worker.kill();

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 /**
  * A repository in {@code dev/clients}: one library, used in one way. Its service {@code api} sends
  * a message for each order, and its service {@code worker} inserts a row for each message.
+ *
+ * @param compose the text of its {@code compose.yaml}
+ * @param schema the text of its {@code schema.sql}
  */
 record ClientForm(Path folder, String compose, String schema) {
   static final Path FOLDER = Path.of("dev", "clients");
@@ -44,14 +47,16 @@ record ClientForm(Path folder, String compose, String schema) {
 
   /** A form that stores orders is there for the faults of that commit, and gets no others. */
   List<ClientFault> faults() {
-    return Stream.of(ClientFault.values()).filter(it -> it.hitsCommit() == storesOrders()).toList();
+    return Stream.of(ClientFault.values())
+        .filter(fault -> fault.hitsCommit() == storesOrders())
+        .toList();
   }
 
   /** The name of the broker's service, followed by the options of its command. */
   List<String> broker() {
     String service =
         Stream.of("rabbitmq", "kafka", "redis")
-            .filter(it -> setting(it, "image").isPresent())
+            .filter(product -> setting(product, "image").isPresent())
             .findFirst()
             .orElseThrow();
     // The first word of the command is the program.
@@ -80,6 +85,6 @@ record ClientForm(Path folder, String compose, String schema) {
 
   /** Returns the strings of a JSON array, such as {@code ["node", "api.js"]}. */
   private static List<String> words(String array) {
-    return QUOTED_STRING.matcher(array).results().map(it -> it.group(1)).toList();
+    return QUOTED_STRING.matcher(array).results().map(match -> match.group(1)).toList();
   }
 }

@@ -19,16 +19,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the forms in {@code dev/clients} with real libraries and brokers under each {@link
- * ClientFault}, and records how many messages are lost and repeated: {@code dev/run ClientRuns
- * LIBRARIES [PATTERN]}. {@code ClientRunsTest} compares godmode with the counts.
+ * Runs the forms in {@code dev/clients}, which are sample applications of one client library each,
+ * with real libraries and brokers under each {@link ClientFault}, and records how many messages are
+ * lost and repeated: {@code dev/run ClientRuns LIBRARIES [PATTERN]}. LIBRARIES is the folder with
+ * Kafka's jars and the Node.js modules, and PATTERN selects forms by name. {@code ClientRunsTest}
+ * compares godmode with the counts.
  */
 public final class ClientRuns {
   static final Path TABLE = Table.LABELS.resolve("client-runs.tsv");
 
   private static final String HEADER = "form\tfault\tplaced\taccepted\tlost\trepeated";
 
-  /** Forms with the same setup run together. */
+  /**
+   * Forms with the same setup run together.
+   *
+   * @param broker the name of the broker, followed by the options of its command
+   */
   private record Setup(List<String> broker, List<ClientFault> faults) {}
 
   private ClientRuns() {}
@@ -40,10 +46,10 @@ public final class ClientRuns {
     Path libraries = Path.of(args[0]).toAbsolutePath();
     Map<Setup, List<ClientForm>> bySetup =
         ClientForm.all(ClientForm.FOLDER).stream()
-            .filter(it -> args.length == 1 || it.name().matches(args[1]))
+            .filter(form -> args.length == 1 || form.name().matches(args[1]))
             .collect(
                 Collectors.groupingBy(
-                    it -> new Setup(it.broker(), it.faults()),
+                    form -> new Setup(form.broker(), form.faults()),
                     LinkedHashMap::new,
                     Collectors.toList()));
     if (bySetup.isEmpty()) {
@@ -71,7 +77,7 @@ public final class ClientRuns {
       systems.each(ClientSystem::start);
       for (ClientFault fault : forms.get(0).faults()) {
         fault.inject(broker, systems);
-        systems.each(it -> save(it.form, fault, it.count()));
+        systems.each(system -> save(system.form, fault, system.count()));
       }
     } finally {
       threads.shutdown();
@@ -89,7 +95,7 @@ public final class ClientRuns {
     System.out.println(row);
     Stream<String> otherRows =
         Files.exists(TABLE)
-            ? Files.readAllLines(TABLE).stream().skip(1).filter(it -> !it.startsWith(key))
+            ? Files.readAllLines(TABLE).stream().skip(1).filter(line -> !line.startsWith(key))
             : Stream.empty();
     Files.write(
         TABLE,

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class ClientService {
   private final Sandbox sandbox;
   private final String name;
+
+  /** The command line, with its working directory and environment variables. */
   private final List<String> command;
+
+  /** The last started process; null before the start and after a deliberate kill. */
   private @Nullable Server process;
 
   private ClientService(Sandbox sandbox, String name, List<String> command) {
@@ -29,7 +33,8 @@ final class ClientService {
 
   /** Copies the sources into the sandbox, and compiles Go against Debian's packages. */
   static ClientService build(
-      Sandbox sandbox, ClientForm form, String service, List<String> variables) throws IOException {
+      Sandbox sandbox, ClientForm form, String service, List<String> environmentVariables)
+      throws IOException {
     String name = form.name() + "-" + service;
     Path folder = sandbox.directory(name);
     try (Stream<Path> files = Files.list(form.sources(service))) {
@@ -51,7 +56,7 @@ final class ClientService {
               service);
       sandbox.run("go build", Stream.concat(command.stream(), compile).toList());
     }
-    command.addAll(variables);
+    command.addAll(environmentVariables);
     command.addAll(form.command(service));
     return new ClientService(sandbox, name, command);
   }

@@ -41,9 +41,17 @@ final class ClientSystem {
   final ClientService worker;
   final ClientService secondWorker;
   final ShipmentTable table;
+
+  /** The port on which the API listens. */
   private final int port;
+
+  /** The numbers of the orders that were sent to the API in this run. */
   private final Set<Integer> placed = new HashSet<>();
+
+  /** The numbers of those that the API accepted. */
   private final Set<Integer> accepted = new HashSet<>();
+
+  /** The number of the latest order, counted across all runs. */
   private int lastOrder;
 
   /**
@@ -76,7 +84,7 @@ final class ClientSystem {
   }
 
   void placeOrders(Duration timeout) {
-    placeOrders(timeout, 0);
+    placeOrders(timeout, /* noteLength= */ 0);
   }
 
   void placeOrders(Duration timeout, int noteLength) {
@@ -115,7 +123,7 @@ final class ClientSystem {
   /** Places one order, and returns when the API has waited that long for its commit. */
   void placeOrderAndHoldCommit(Duration length) throws IOException {
     table.hold(lastOrder + 1);
-    place(0, length);
+    place(/* noteLength= */ 0, length);
     if (!await(RECOVERY_TIMEOUT, table::isHolding)) {
       throw new IllegalStateException(api.failure("did not commit the order"));
     }
@@ -147,8 +155,8 @@ final class ClientSystem {
         new Counts(
             placed.size(),
             accepted.size(),
-            accepted.stream().filter(it -> !rows.contains(it)).count(),
-            placed.stream().filter(it -> Collections.frequency(rows, it) > 1).count());
+            accepted.stream().filter(order -> !rows.contains(order)).count(),
+            placed.stream().filter(order -> Collections.frequency(rows, order) > 1).count());
     placed.clear();
     accepted.clear();
     return counts;
@@ -156,13 +164,15 @@ final class ClientSystem {
 
   /** Places uncounted orders until one arrives. Like a liveness probe, it restarts what hangs. */
   void drain() throws IOException {
+    // Both services are restarted after each round in which nothing arrives.
     for (int round = 0; round < 3; round++) {
       int lastEarlierOrder = lastOrder;
       Deadline.Condition hasArrived =
-          () -> table.orders().stream().anyMatch(it -> it > lastEarlierOrder);
+          () -> table.orders().stream().anyMatch(order -> order > lastEarlierOrder);
       Deadline deadline = new Deadline(RECOVERY_TIMEOUT);
       while (!deadline.hasPassed()) {
-        int status = post(++lastOrder, 0, PATIENT);
+        int status = post(++lastOrder, /* noteLength= */ 0, PATIENT);
+        // A server error can mean that the API has lost its connection to the broker.
         if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
           api.restart();
         }

@@ -20,9 +20,17 @@ import java.util.zip.GZIPInputStream;
  * schemas in SCHEMAS, the folder {@code data/schemas} of cfn-lint.
  */
 public final class CloudFormationReplacements {
+
+  /** How many levels of nested properties are read. */
   private static final int DEPTH_MAX = 4;
 
+  /** The nested property types of the specification, by id. */
   private final Map<String, JsonNode> definitions = new HashMap<>();
+
+  /**
+   * The lines of the table: resource type, property, "any" or "some" changes, and the meaning of an
+   * unset value.
+   */
   private final List<String> rows = new ArrayList<>();
 
   private CloudFormationReplacements() {}
@@ -35,14 +43,16 @@ public final class CloudFormationReplacements {
     }
     CloudFormationReplacements table = new CloudFormationReplacements();
     Json.list(schema.path("typeDefinition"), "entities")
-        .forEach(it -> table.definitions.put(Json.text(it, "$id"), it));
+        .forEach(definition -> table.definitions.put(Json.text(definition, "$id"), definition));
     String dataHolderTypes = ReplacementTables.dataHolders();
     for (JsonNode resource : Json.list(schema.path("resource"), "entities")) {
       String type = Json.text(resource, "cloudFormationType");
-      // The package marks every property of SAM's types, which CloudFormation itself never sees.
+      // Only types that the catalog lists as holding data matter. The package marks every property
+      // of
+      // SAM's types (AWS::Serverless), which CloudFormation itself never sees.
       if (dataHolderTypes.contains('"' + type + '"')
           && !type.matches("AWS::(Serverless|SNS)::.*")) {
-        table.add(type + "\t", resource, 1);
+        table.add(type + "\t", resource, /* depth= */ 1);
         table.dropUpdatable(type, registrySchema(Path.of(args[1]), type));
       }
     }
@@ -70,6 +80,10 @@ public final class CloudFormationReplacements {
     return Json.read(Files.readString(schemas.resolve("resources/" + schemaName + ".json")));
   }
 
+  /**
+   * Removes the rows that claim a replacement on any change, if the schema allows an update in
+   * place.
+   */
   private void dropUpdatable(String type, JsonNode schema) {
     List<String> createOnly = new ArrayList<>(Json.texts(schema, "createOnlyProperties"));
     createOnly.addAll(Json.texts(schema, "conditionalCreateOnlyProperties"));
@@ -80,6 +94,13 @@ public final class CloudFormationReplacements {
     }
   }
 
+  /**
+   * Adds a row for each property that causes a replacement.
+   *
+   * @param prefix the start of each row: the resource type, a tab and the path of the enclosing
+   *     properties
+   * @param owner the resource or nested type whose properties are read
+   */
   private void add(String prefix, JsonNode owner, int depth) {
     for (Map.Entry<String, JsonNode> entry : owner.path("properties").properties()) {
       JsonNode property = entry.getValue();
@@ -89,14 +110,19 @@ public final class CloudFormationReplacements {
         String changes = causesReplacement.equals("yes") ? "any" : "some";
         rows.add(prefix + entry.getKey() + "\t" + changes + "\t" + meaningIfUnset(property));
       } else if (depth < DEPTH_MAX && type.has("reference")) {
-        // Items of lists come and go in place, which a change of their properties would hide.
+        // Only a nested object, which has a "reference", is entered. Items of lists come and go in
+        // place,
+        // which a change of their properties would hide.
         JsonNode definition = definitions.getOrDefault(type.at("/reference/$ref").asText(), type);
         add(prefix + entry.getKey() + ".", definition, depth + 1);
       }
     }
   }
 
-  /** The schemas rarely give the default of a switch; writing it out may be no change. */
+  /**
+   * Returns "=VALUE" for a known default. The schemas rarely give the default of a boolean, so it
+   * gets "kept": the service chooses its value, and writing that out may be no change.
+   */
   private static String meaningIfUnset(JsonNode property) {
     if (property.has("defaultValue")) {
       return "=" + Json.read(Json.text(property, "defaultValue")).asText();

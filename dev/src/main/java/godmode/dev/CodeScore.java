@@ -21,12 +21,19 @@ import java.util.TreeMap;
  * and named.
  */
 public final class CodeScore {
+
+  /** How far a finding may be from the labeled line. */
   private static final int LINES_MAX = 10;
 
   /** One line of a file that a finding points to. */
   private record Seen(String rule, String file, int line) {}
 
-  /** One labelled place; {@code positive} says that the pattern occurs there. */
+  /**
+   * One labeled line in a file of a public repository.
+   *
+   * @param positive whether the pattern occurs there
+   * @param pattern the name of a hazard in code, which {@code code-rules.tsv} maps to rules
+   */
   private record Row(boolean positive, String pattern, String repository, String file, int line) {}
 
   private static final class Count {
@@ -52,6 +59,7 @@ public final class CodeScore {
               cells.get("repo"),
               cells.get("path"),
               Integer.parseInt(cells.get("line")));
+      // The optional third argument selects one pattern.
       if (arguments.length > 2 && !row.pattern.equals(arguments[2])) {
         continue;
       }

@@ -55,13 +55,14 @@ public final class ControlPlaneAnswers {
 
   private static List<String> outages(int count, long seed) throws Exception {
     List<String> lines = new ArrayList<>();
-    for (int first = 0; first < count; first += BATCH) {
+    for (int firstNumber = 0; firstNumber < count; firstNumber += BATCH) {
       List<DrawnWorkload> batch =
-          IntStream.range(first, Math.min(count, first + BATCH))
+          IntStream.range(firstNumber, Math.min(count, firstNumber + BATCH))
               .mapToObj(number -> DrawnWorkload.draw(seed, number))
               .toList();
       try (SimulatedCluster cluster = new SimulatedCluster()) {
         cluster.start("--node-monitor-grace-period=12s", "--node-monitor-period=1s");
+        // The header names the version, which is known only once a cluster runs.
         if (lines.isEmpty()) {
           lines.add("seed\tnumber\tnode\tzone\tdrain\tupdate\tworkload, on " + cluster.version());
         }
@@ -71,9 +72,10 @@ public final class ControlPlaneAnswers {
           String name = batch.get(i).name();
           String counts =
               readyPodsByFault.stream()
-                  .map(it -> String.valueOf(it.get(name)))
+                  .map(readyPodsByWorkload -> String.valueOf(readyPodsByWorkload.get(name)))
                   .collect(Collectors.joining("\t"));
-          lines.add(seed + "\t" + (first + i) + "\t" + counts + "\t" + batch.get(i).description());
+          lines.add(
+              seed + "\t" + (firstNumber + i) + "\t" + counts + "\t" + batch.get(i).description());
         }
       }
     }
@@ -91,7 +93,7 @@ public final class ControlPlaneAnswers {
     for (String lostZone : SimulatedCluster.ZONES) {
       lose(
           SimulatedCluster.NODES.stream()
-              .filter(it -> SimulatedCluster.zoneOf(it).equals(lostZone))
+              .filter(node -> SimulatedCluster.zoneOf(node).equals(lostZone))
               .toList(),
           fewestAfterZoneLoss);
     }
@@ -112,8 +114,10 @@ public final class ControlPlaneAnswers {
         "all pods are ready",
         () -> {
           List<Pod> pods = cluster.runKubelets();
+          // A pod serves if it is ready and not being deleted.
           return pods.stream().allMatch(Pod::serves)
-              && workloads.stream().allMatch(it -> readyCount(it, pods) == it.replicas());
+              && workloads.stream()
+                  .allMatch(workload -> readyCount(workload, pods) == workload.replicas());
         });
   }
 
@@ -121,11 +125,13 @@ public final class ControlPlaneAnswers {
     return pods.stream().filter(pod -> pod.serves() && pod.app().equals(workload.name())).count();
   }
 
-  private void recordFewest(List<Pod> pods, Map<String, Long> fewest) {
-    workloads.forEach(it -> fewest.merge(it.name(), readyCount(it, pods), Math::min));
+  private void recordFewest(List<Pod> pods, Map<String, Long> fewestReadyByWorkload) {
+    workloads.forEach(
+        workload ->
+            fewestReadyByWorkload.merge(workload.name(), readyCount(workload, pods), Math::min));
   }
 
-  private void lose(List<String> nodes, Map<String, Long> fewest) throws Exception {
+  private void lose(List<String> nodes, Map<String, Long> fewestReadyByWorkload) throws Exception {
     System.err.println("losing " + nodes);
     cluster.kill(nodes);
     SimulatedCluster.await(
@@ -133,7 +139,7 @@ public final class ControlPlaneAnswers {
         () ->
             cluster.runKubelets().stream()
                 .noneMatch(pod -> pod.serves() && nodes.contains(pod.node())));
-    recordFewest(cluster.pods(), fewest);
+    recordFewest(cluster.pods(), fewestReadyByWorkload);
     cluster.revive();
     awaitAllReady();
   }
@@ -141,6 +147,8 @@ public final class ControlPlaneAnswers {
   /** No replacement becomes ready meanwhile, as if pods took long to start. */
   private Map<String, Long> drain() throws Exception {
     System.err.println("draining");
+    // A budget has the name of its workload. Evictions must wait until it has counted every
+    // replica.
     SimulatedCluster.await(
         "the budgets count all pods",
         () ->
@@ -155,6 +163,7 @@ public final class ControlPlaneAnswers {
     List<Pod> evicted =
         byApp.values().stream().flatMap(pods -> onFullestNode(pods).stream()).toList();
     for (String node : SimulatedCluster.NODES) {
+      // The node is cordoned during its evictions, so that replacements go elsewhere.
       cluster.cordon(node, true);
       for (Pod pod : evicted) {
         if (pod.node().equals(node)) {
@@ -171,7 +180,7 @@ public final class ControlPlaneAnswers {
 
   private int replicasOf(String name) {
     return workloads.stream()
-        .filter(it -> it.name().equals(name))
+        .filter(workload -> workload.name().equals(name))
         .findFirst()
         .orElseThrow()
         .replicas();
@@ -189,6 +198,7 @@ public final class ControlPlaneAnswers {
       cluster.apply(workload.badUpdate());
     }
     Map<String, Long> fewest = new HashMap<>();
+    // These are the latest consecutive rounds in which the pods were the same.
     List<List<Pod>> equalRounds = new ArrayList<>();
     SimulatedCluster.await(
         "the updates are stuck",
@@ -197,6 +207,8 @@ public final class ControlPlaneAnswers {
           recordFewest(pods, fewest);
           equalRounds.removeIf(earlier -> !earlier.equals(pods));
           equalRounds.add(pods);
+          // The updates are stuck if nothing changes, and every workload has a pod with the broken
+          // image.
           return equalRounds.size() >= QUIET_ROUNDS
               && pods.stream().filter(Pod::isBroken).map(Pod::app).distinct().count()
                   == workloads.size();
@@ -225,6 +237,9 @@ public final class ControlPlaneAnswers {
     }
   }
 
+  /**
+   * Kills a node permanently, and returns for each workload the seconds until a new pod was ready.
+   */
   private Map<String, Long> loseForGood() throws Exception {
     String lostNode = SimulatedCluster.NODES.get(0);
     // All pods are placed on the node that will be lost.

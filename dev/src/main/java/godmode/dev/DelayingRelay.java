@@ -46,6 +46,7 @@ final class DelayingRelay implements AutoCloseable {
 
   private static void copy(Socket from, Socket to) throws IOException {
     byte[] buffer = new byte[1 << 16];
+    // The read returns -1 at the end of the stream, which is delayed like any data.
     for (int length = 0; length >= 0; ) {
       length = from.getInputStream().read(buffer);
       Deadline.pause(DELAY);

@@ -17,15 +17,17 @@ import java.util.stream.Stream;
 /**
  * Scores the guarantees of message paths against {@code message-paths.tsv}: {@code DeliveryScore
  * CHECKOUTS REPORTS ROUND}. Reports are kept in the folder REPORTS, and one that is there is used
- * again.
+ * again. ROUND selects the labels by their column {@code round}.
  *
- * <p>A delivery is a label's path if it has the channel, or cites the consumer's file. Of several,
- * the one that fits in most ways counts, and then that of the main deployment. A path that is not
- * found is unknown.
+ * <p>A label is a row of that file with the expected guarantee, and a delivery is a path from
+ * producer to consumer in godmode's report. A delivery is a label's path if it has the channel, or
+ * cites the consumer's file. Of several, the one that fits in most ways counts, and then that of
+ * the main deployment. A path that is not found is unknown.
  */
 public final class DeliveryScore {
   private static final List<String> STAGES = List.of("send", "channel", "receive");
 
+  /** How often each outcome, such as "guarantee right", has occurred. */
   private final Map<String, Integer> counts = new TreeMap<>();
 
   private DeliveryScore() {}
@@ -44,16 +46,18 @@ public final class DeliveryScore {
   private void add(Table.Row label, JsonNode report) {
     Set<String> mainEnvironments =
         Json.list(report, "environments").stream()
-            .filter(it -> it.path("main").asBoolean())
-            .map(it -> Json.text(it, "name"))
+            .filter(environment -> environment.path("main").asBoolean())
+            .map(environment -> Json.text(environment, "name"))
             .collect(Collectors.toSet());
     Optional<JsonNode> delivery =
         Json.list(report, "deliveries").stream()
-            .filter(it -> hasChannel(it, label) || citesConsumer(it, label))
+            .filter(candidate -> hasChannel(candidate, label) || citesConsumer(candidate, label))
             .max(
-                Comparator.comparingLong((JsonNode it) -> matchingAspects(it, label))
-                    .thenComparing(it -> mainEnvironments.contains(Json.text(it, "environment"))));
-    String reported = delivery.map(it -> Json.text(it, "guarantee")).orElse("not found");
+                Comparator.comparingLong((JsonNode candidate) -> matchingAspects(candidate, label))
+                    .thenComparing(
+                        candidate ->
+                            mainEnvironments.contains(Json.text(candidate, "environment"))));
+    String reported = delivery.map(found -> Json.text(found, "guarantee")).orElse("not found");
     String result =
         reported.equals(label.get("guarantee"))
             ? "right"
@@ -63,7 +67,7 @@ public final class DeliveryScore {
     List<String> differences = new ArrayList<>();
     for (String stage : STAGES) {
       String loses =
-          delivery.map(it -> loses(Json.text(it, stage + "Guarantee"))).orElse("unknown");
+          delivery.map(found -> loses(Json.text(found, stage + "Guarantee"))).orElse("unknown");
       boolean agrees = loses.equals(label.get(stage + "_loses"));
       count("stages " + (agrees ? "right" : loses.equals("unknown") ? "unknown" : "wrong"));
       if (!agrees) {
@@ -84,6 +88,7 @@ public final class DeliveryScore {
     counts.merge(outcome, 1, Integer::sum);
   }
 
+  /** Whether a stage with this guarantee can lose messages: "yes", "no" or "unknown". */
   private static String loses(String guarantee) {
     return switch (guarantee) {
       case "at-most-once", "neither" -> "yes";
@@ -98,7 +103,7 @@ public final class DeliveryScore {
             citesConsumer(delivery, label),
             mentions(label.get("producer"), Json.text(delivery, "producer")),
             mentions(label.get("consumer"), Json.text(delivery, "consumer")))
-        .filter(it -> it)
+        .filter(matches -> matches)
         .count();
   }
 
@@ -118,6 +123,7 @@ public final class DeliveryScore {
   private static boolean citesConsumer(JsonNode delivery, Table.Row label) {
     // Drops the line number of "path:12".
     String file = label.get("consumer_at").replaceFirst(":.*", "");
+    // A delivery without a consumer can cite the file only for another reason.
     return !Json.text(delivery, "consumer").isEmpty()
         && delivery.findValuesAsText("file").contains(file);
   }

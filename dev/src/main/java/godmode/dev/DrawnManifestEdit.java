@@ -14,20 +14,24 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A Kubernetes object before and after an edit, both drawn from {@code manifest-edits.txt}. The
- * drawing knows nothing about which fields are immutable.
+ * A Kubernetes object before and after an edit, both drawn at random from {@code
+ * manifest-edits.txt}. The drawing knows nothing about which fields are immutable.
  *
+ * @param number the index of the edit among those of its seed
  * @param description the kind and the values that differ
  */
 record DrawnManifestEdit(int number, String description, ObjectNode before, ObjectNode after) {
   static final String NAMESPACE = "drawn";
+
+  /** The value that stands for a field that is left out. */
   private static final String ABSENT = "-";
+
   private static final List<Shape> SHAPES = new ArrayList<>();
 
   /** The objects that the drawn ones refer to. */
   static final List<JsonNode> SURROUNDINGS = new ArrayList<>();
 
-  /** A field and the values that it can have. */
+  /** A field, as a JSON pointer, and the JSON values that it can have. */
   private record Choice(String pointer, List<String> values) {}
 
   /** A kind of object: its fixed JSON, and the fields that are drawn. */
@@ -66,8 +70,9 @@ record DrawnManifestEdit(int number, String description, ObjectNode before, Obje
     Random random = new Random(new Random(seed * 1_000_003 + number).nextLong());
     Shape shape = SHAPES.get(random.nextInt(SHAPES.size()));
     List<Choice> choices = shape.choices();
+    // Each element is an index into the values of one field.
     int[] valuesBefore =
-        choices.stream().mapToInt(it -> random.nextInt(it.values().size())).toArray();
+        choices.stream().mapToInt(choice -> random.nextInt(choice.values().size())).toArray();
     int[] valuesAfter = valuesBefore.clone();
     for (int edits = random.nextInt(5) == 0 ? 2 : 1; edits > 0; edits--) {
       int field = random.nextInt(choices.size());
@@ -96,16 +101,16 @@ record DrawnManifestEdit(int number, String description, ObjectNode before, Obje
     return before.at("/metadata/name").asText();
   }
 
-  private static ObjectNode object(Shape shape, int[] picked, int number) {
+  private static ObjectNode object(Shape shape, int[] valueIndexes, int number) {
     ObjectNode object = (ObjectNode) Json.read(shape.skeleton());
     object.withObject("/metadata").put("name", "edit-" + number);
     // These two kinds belong to no namespace.
     if (!List.of("PersistentVolume", "StorageClass").contains(Json.text(object, "kind"))) {
       object.withObject("/metadata").put("namespace", NAMESPACE);
     }
-    for (int i = 0; i < picked.length; i++) {
+    for (int i = 0; i < valueIndexes.length; i++) {
       Choice choice = shape.choices().get(i);
-      String value = choice.values().get(picked[i]);
+      String value = choice.values().get(valueIndexes[i]);
       if (!value.equals(ABSENT)) {
         // Each Service needs addresses of its own.
         String address = "10.0." + (number / 250 + 1) + "." + (number % 250 + 1);

@@ -37,19 +37,28 @@ final class DrawnStore {
     int members = 1 + random.nextInt(3);
     String options =
         "redis-server --min-replicas-to-write "
+            // Each number is below the count of members, because the primary is not its own
+            // replica.
             + random.nextInt(members)
             + oneOf(
                 "", " --appendonly yes", " --appendonly yes --appendfsync always", " --save \"\"");
     for (int i = 1; i <= members; i++) {
+      // The first member is the primary.
       String command = options + (i > 1 ? " --replicaof redis-1 6379" : "");
       service("redis-" + i, "redis:7.0", command, "/data", List.of());
     }
+    // A single server has no replica to fail over to. A repeated value is drawn more often.
     int sentinels = members == 1 ? 0 : oneOf(0, 0, 1, 2, 3, 3);
     int quorum = 1 + random.nextInt(Math.max(1, sentinels));
     for (int i = 1; i <= sentinels; i++) {
       List<String> variables =
           List.of("REDIS_MASTER_HOST=redis-1", "REDIS_SENTINEL_QUORUM=" + quorum);
-      service("sentinel-" + i, "bitnami/redis-sentinel:7.0", "", "", variables);
+      service(
+          "sentinel-" + i,
+          "bitnami/redis-sentinel:7.0",
+          /* command= */ "",
+          /* dataPath= */ "",
+          variables);
     }
   }
 
@@ -62,18 +71,22 @@ final class DrawnStore {
             "ETCD_INITIAL_CLUSTER="
                 + join(members, i -> "etcd-" + i + "=http://etcd-" + i + ":2380"));
     for (int i = 1; i <= members; i++) {
-      service("etcd-" + i, "quay.io/coreos/etcd:v3.4.23", "", "/etcd-data", variables);
+      service(
+          "etcd-" + i, "quay.io/coreos/etcd:v3.4.23", /* command= */ "", "/etcd-data", variables);
     }
   }
 
   private void postgresql() {
     int members = 1 + random.nextInt(3);
-    int standbys = random.nextInt(members);
+    int synchronousStandbys = random.nextInt(members);
     String options =
         "postgres -c synchronous_commit="
             + oneOf("on", "on", "off", "local", "remote_apply")
-            + (standbys == 0 ? "" : " -c \"synchronous_standby_names=ANY " + standbys + " (*)\"");
+            + (synchronousStandbys == 0
+                ? ""
+                : " -c \"synchronous_standby_names=ANY " + synchronousStandbys + " (*)\"");
     for (int i = 1; i <= members; i++) {
+      // The first member is the primary.
       String command = options + (i > 1 ? " -c primary_conninfo=host=db-1" : "");
       service("db-" + i, "postgres:15", command, "/var/lib/postgresql/data", List.of());
     }
@@ -81,29 +94,32 @@ final class DrawnStore {
 
   private void kafka() {
     int members = 1 + random.nextInt(3);
-    int copies = 1 + random.nextInt(members);
+    int replicationFactor = 1 + random.nextInt(members);
     List<String> variables =
         List.of(
             "KAFKA_PROCESS_ROLES=broker,controller",
             "KAFKA_LOG_DIRS=/var/lib/kafka/data",
             "KAFKA_CONTROLLER_QUORUM_VOTERS=" + join(members, i -> i + "@kafka-" + i + ":9093"),
-            "KAFKA_DEFAULT_REPLICATION_FACTOR=" + copies,
-            "KAFKA_MIN_INSYNC_REPLICAS=" + (1 + random.nextInt(copies)));
+            "KAFKA_DEFAULT_REPLICATION_FACTOR=" + replicationFactor,
+            "KAFKA_MIN_INSYNC_REPLICAS=" + (1 + random.nextInt(replicationFactor)));
     for (int i = 1; i <= members; i++) {
-      service("kafka-" + i, "apache/kafka:3.9.0", "", "/var/lib/kafka/data", variables);
+      service(
+          "kafka-" + i, "apache/kafka:3.9.0", /* command= */ "", "/var/lib/kafka/data", variables);
     }
   }
 
   private void mongodb() {
-    int members = 1 + random.nextInt(4);
-    int arbiters = members == 1 ? 0 : random.nextInt(2);
-    for (int i = 1; i <= members + arbiters; i++) {
-      String mode = i == 1 ? "primary" : i > members ? "arbiter" : "secondary";
+    int dataMembers = 1 + random.nextInt(4);
+    // A single server is standalone, without a replica set or an arbiter.
+    int arbiters = dataMembers == 1 ? 0 : random.nextInt(2);
+    for (int i = 1; i <= dataMembers + arbiters; i++) {
+      String mode = i == 1 ? "primary" : i > dataMembers ? "arbiter" : "secondary";
       List<String> variables =
-          members == 1
+          dataMembers == 1
               ? List.of()
               : List.of("MONGODB_REPLICA_SET_MODE=" + mode, "MONGODB_REPLICA_SET_NAME=rs0");
-      service("mongo-" + i, "bitnami/mongodb:8.0", "", "/bitnami/mongodb", variables);
+      service(
+          "mongo-" + i, "bitnami/mongodb:8.0", /* command= */ "", "/bitnami/mongodb", variables);
     }
   }
 
@@ -117,6 +133,7 @@ final class DrawnStore {
       services.append("    environment:\n");
       variables.forEach(variable -> services.append("      - ").append(variable).append('\n'));
     }
+    // A service without data, such as a sentinel, has no path.
     if (hasVolumes && !dataPath.isEmpty()) {
       services.append("    volumes: ['").append(name).append(':').append(dataPath).append("']\n");
       volumes.add("  " + name + ":\n");

@@ -35,6 +35,7 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
       zonePlacement =
           pick(random, "free", "preferred", "apart", "spread", "three", "pinned", "two");
     }
+    // A number or percentage is the maxUnavailable of a rolling update.
     String update =
         kind.equals("Deployment")
             ? pick(random, "default", "Recreate", "0", "1", "2", "50%", "100%")
@@ -50,10 +51,11 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
             "maxUnavailable 34%",
             "minAvailable 1",
             "minAvailable 50%");
-    boolean isScaled = random.nextInt(5) == 0;
+    boolean hasAutoscaler = random.nextInt(5) == 0;
 
     List<String> spec = new ArrayList<>();
-    if (!isScaled) {
+    // With an autoscaler, the count is its minReplicas instead.
+    if (!hasAutoscaler) {
       spec.add("'replicas': " + replicas);
     }
     if (update.equals("Recreate")) {
@@ -80,7 +82,7 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
               "'%s': %s, 'selector': %s"
                   .formatted(fieldAndValue[0], quantity(fieldAndValue[1]), selector(name))));
     }
-    if (isScaled) {
+    if (hasAutoscaler) {
       String scaler =
           "'scaleTargetRef': {'apiVersion': 'apps/v1', 'kind': '%s', 'name': '%s'}, 'minReplicas': %d, 'maxReplicas': 9";
       objects.add(
@@ -94,7 +96,7 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
         "%s of %s%d, nodes %s, zones %s, update %s, budget %s"
             .formatted(
                 kind,
-                isScaled ? "at least " : "",
+                hasAutoscaler ? "at least " : "",
                 replicas,
                 nodePlacement,
                 zonePlacement,
@@ -132,6 +134,13 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
     return workloads;
   }
 
+  /**
+   * A workload of one pod.
+   *
+   * @param note appended to the kind in the description
+   * @param spec further JSON fields of the workload's spec
+   * @param pod further JSON fields of the pod's spec
+   */
   private static DrawnWorkload single(
       int number, String kind, String note, List<String> spec, List<String> pod) {
     String name = "timed-" + number;
@@ -143,6 +152,11 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
     return Json.read(objects.get(0).toString().replace(IMAGE, SimulatedCluster.BROKEN_IMAGE));
   }
 
+  /**
+   * Whether all pods can be scheduled. "pinned" selects one node or zone, "together" is a pod
+   * affinity, "apart" a required anti-affinity, "port" a host port, and "two" allows two of the
+   * zones.
+   */
   private static boolean fits(int replicas, String nodePlacement, String zonePlacement) {
     // Pods on one node cannot meet a requirement about zones.
     if (nodePlacement.equals("pinned") || nodePlacement.equals("together")) {
@@ -159,16 +173,18 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
         && (!zonePlacement.equals("apart") || replicas <= SimulatedCluster.ZONES.size());
   }
 
+  /** Returns the JSON fields of a pod's spec that express both placements. */
   private static List<String> constraints(String name, String nodePlacement, String zonePlacement) {
     List<String> requiredTerms = new ArrayList<>();
     List<String> preferredTerms = new ArrayList<>();
     List<String> spread = new ArrayList<>();
     List<String> affinity = new ArrayList<>();
     List<String> pod = new ArrayList<>();
-    for (String key : List.of(HOST, ZONE)) {
-      String term = "'topologyKey': '%s', 'labelSelector': %s".formatted(key, selector(name));
+    for (String topologyKey : List.of(HOST, ZONE)) {
+      String term =
+          "'topologyKey': '%s', 'labelSelector': %s".formatted(topologyKey, selector(name));
       String evenSpread = "{" + term + ", 'maxSkew': 1, 'whenUnsatisfiable': 'DoNotSchedule'";
-      switch (key.equals(HOST) ? nodePlacement : zonePlacement) {
+      switch (topologyKey.equals(HOST) ? nodePlacement : zonePlacement) {
         case "preferred" ->
             preferredTerms.add("{'weight': 100, 'podAffinityTerm': {" + term + "}}");
         case "apart" -> requiredTerms.add("{" + term + "}");
@@ -176,11 +192,14 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
         case "three" -> spread.add(evenSpread + ", 'minDomains': 3}");
         case "together" -> affinity.add("'podAffinity': {'%s': [{%s}]}".formatted(REQUIRED, term));
         case "pinned" ->
-            pod.add("'nodeSelector': {'%s': '%s'}".formatted(key, key.equals(HOST) ? "b-1" : "a"));
+            // "b-1" is a node of the simulated cluster, and "a" is one of its zones.
+            pod.add(
+                "'nodeSelector': {'%s': '%s'}"
+                    .formatted(topologyKey, topologyKey.equals(HOST) ? "b-1" : "a"));
         case "two" ->
             affinity.add(
                 "'nodeAffinity': {'%s': {'nodeSelectorTerms': [{'matchExpressions': [{'key': '%s', 'operator': 'In', 'values': ['b', 'c']}]}]}}"
-                    .formatted(REQUIRED, key));
+                    .formatted(REQUIRED, topologyKey));
         default -> {}
       }
     }
@@ -192,6 +211,13 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
     return pod;
   }
 
+  /**
+   * Builds a workload.
+   *
+   * @param spec further JSON fields of the workload's spec
+   * @param container further JSON fields of the container, with a leading comma
+   * @param pod further JSON fields of the pod's spec
+   */
   private static JsonNode workload(
       String kind, String name, List<String> spec, String container, List<String> pod) {
     String template =
@@ -220,6 +246,7 @@ record DrawnWorkload(String name, int replicas, String description, List<JsonNod
     return "{'matchLabels': {'app': '" + name + "'}}";
   }
 
+  /** Writes a percentage as a JSON string, and a count as a number. */
   private static String quantity(String text) {
     return text.endsWith("%") ? "'" + text + "'" : text;
   }

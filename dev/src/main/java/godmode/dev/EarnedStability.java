@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Computes the highest stability that labels and evidence allow. {@code dev/run EarnedStability}
- * prints the rules whose listed stability differs.
+ * Computes the highest stability of a rule that labels and evidence allow. A label is a verdict on
+ * one of the rule's findings in a public repository, such as useful or wrong. {@code dev/run
+ * EarnedStability} prints the rules whose listed stability differs.
  */
 public final class EarnedStability {
   /** From this many labels on, they alone decide. */
@@ -41,9 +42,12 @@ public final class EarnedStability {
     }
   }
 
-  /** Only findings that the rule still reports count. Facts from Java code are never stated. */
+  /** Computes the stability of a rule. Only findings that the rule still reports count. */
   static Stability of(Rule rule, List<FindingLabel> labels) {
     String name = Rules.name(rule);
+    // A rule is checked if it needs no source, or names the sources that confirm its consequence.
+    // Rules about a "flow" are excluded, because their facts are inferred from code rather than
+    // stated in configuration.
     boolean isChecked =
         COMPARISONS.matcher(name).matches()
             || (Rules.metadata(rule).checked().length > 0

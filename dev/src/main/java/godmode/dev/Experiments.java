@@ -25,16 +25,22 @@ final class Experiments {
 
   private Experiments() {}
 
+  /**
+   * Reviews a repository, informational findings included, and plans experiments for all of its
+   * stores.
+   */
   static Planner planner(Path repository) throws IOException {
     SessionRequest request =
         SessionRequest.of(List.of(repository), Clock.systemUTC()).withRemarks(true);
-    return new Planner(new Session(ENGINE, request).review(), Optional.empty());
+    return new Planner(new Session(ENGINE, request).review(), /* onlyStore= */ Optional.empty());
   }
 
   /** Passes on each result when it is there. Kafka must already be in the cache. */
   static void run(List<Experiment> experiments, int threads, Consumer<Result> finished)
       throws InterruptedException, ExecutionException {
     ExecutorService pool = Executors.newFixedThreadPool(threads);
+    // Programs finds the servers on this machine. It gets no extra folders, and every download is
+    // refused.
     ThreadLocal<Programs> programs =
         ThreadLocal.withInitial(
             () -> new Programs(List.of(), Programs.standardCache(), download -> false));
@@ -46,6 +52,7 @@ final class Experiments {
                       pool.submit(
                           () ->
                               finished.accept(
+                                  // The progress events of the runs are ignored.
                                   Runner.run(experiment, programs.get(), (run, event) -> {}))))
               .toList();
       for (Future<?> run : runs) {

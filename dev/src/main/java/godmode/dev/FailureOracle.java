@@ -27,6 +27,8 @@ import java.util.concurrent.ExecutionException;
  * one line for each: agreement, fault, settings, result.
  */
 public final class FailureOracle {
+
+  /** Limits the attempts to draw a configuration that is new. */
   private static final int DRAWS_PER_CONFIGURATION = 20;
 
   private FailureOracle() {}
@@ -40,6 +42,7 @@ public final class FailureOracle {
         experiments,
         Integer.parseInt(args[3]),
         result -> {
+          // An experiment without an observation neither confirms nor refutes the prediction.
           String agreement = agreement(result).map(Agreement::name).orElse("INCONCLUSIVE");
           counts.merge(agreement, 1, Integer::sum);
           Experiment experiment = result.experiment();
@@ -49,6 +52,7 @@ public final class FailureOracle {
         });
     long configurations = experiments.stream().map(FailureOracle::settings).distinct().count();
     System.out.println(configurations + " configurations: " + counts);
+    // The tool fails only if real servers did worse than predicted.
     System.exit(counts.containsKey(Agreement.WORSE.name()) ? 1 : 0);
   }
 
@@ -64,6 +68,8 @@ public final class FailureOracle {
         String compose = DrawnStore.compose(product, random);
         if (distinctFiles.add(compose)) {
           Files.writeString(folder.resolve("compose.yaml"), compose);
+          // This plans one experiment for each store and fault. Only a Trial has a scenario that
+          // can run.
           Experiments.planner(folder).forRows(Optional.empty()).stream()
               .filter(experiment -> experiment.plan() instanceof Trial)
               .forEach(experiments::add);
@@ -78,9 +84,11 @@ public final class FailureOracle {
   private static Optional<Agreement> agreement(Result result) {
     Trial trial = (Trial) result.experiment().plan();
     FailureOutcome predicted = ((OfFault) trial.expected()).outcome();
+    // The configured run is the one with the settings of the drawn file.
     return result.configured().map(observation -> Agreement.of(predicted, observation));
   }
 
+  /** The settings that differ from a setup without any. */
   private static String settings(Experiment experiment) {
     Setup setup = ((Trial) experiment.plan()).setup();
     return setup.since(new Setup(setup.product())).toString();
