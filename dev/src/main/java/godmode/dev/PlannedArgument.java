@@ -23,6 +23,8 @@ final class PlannedArgument {
   /** A configuration in which the argument has a value, or is null because it is left out. */
   static final class Variant {
     final JsonNode value;
+
+    /** The whole configuration of the resource, with this value. */
     final ObjectNode body;
 
     /** The planned creation; null until it is known, and if the provider refuses it. */
@@ -43,6 +45,8 @@ final class PlannedArgument {
 
   final SampleResource resource;
   final SampleResource.Argument argument;
+
+  /** The variants with a value, followed by those that leave out the argument or its block. */
   final List<Variant> variants = new ArrayList<>();
 
   /** Whether each planned step replaces the resource. */
@@ -55,6 +59,7 @@ final class PlannedArgument {
     this.resource = resource;
     this.argument = argument;
     argument.values.forEach(it -> variants.add(new Variant(it, resource.with(argument, it))));
+    // Without any value to try, there is no change to plan.
     if (!variants.isEmpty()) {
       NullNode unset = NullNode.instance;
       if (!argument.schema.path("required").asBoolean()) {
@@ -64,7 +69,10 @@ final class PlannedArgument {
     }
   }
 
-  /** To and from the first value, and the removal of the last one. */
+  /**
+   * Returns a cheap sample of the steps, which shows whether the argument can replace the resource
+   * at all: those to and from the first value, and the removal of the last one.
+   */
   List<Step> firstSteps() {
     List<Variant> setVariants = variants.stream().filter(Variant::isSet).toList();
     return allSteps().stream()
@@ -85,23 +93,33 @@ final class PlannedArgument {
         .toList();
   }
 
+  /**
+   * Whether the step sets an argument whose value the cloud service has chosen. The plan then
+   * depends on whether that choice equals the new value, so both states must be tried.
+   */
   boolean overwritesChoiceOfService(Step step) {
     return resource.isChosenByService(argument) && !step.from().isSet() && step.to().isSet();
   }
 
   /** Notes the plan for a step from one of its possible states. */
   void answer(Step step, boolean replaces) {
+    // An earlier plan for the same step, from another state, had the opposite result.
     if (answers.getOrDefault(step, replaces) != replaces) {
       dependingOnState.add(step);
     }
     answers.merge(step, replaces, Boolean::logicalOr);
   }
 
+  /**
+   * Whether the planned creation shows the unset argument as "known after apply", which means that
+   * the cloud service chooses its value.
+   */
   private boolean isComputed(Variant unset) {
     JsonNode unknownAfterApply = unset.creation.path("after_unknown");
     for (String segment : SampleResource.pointer(argument.path).substring(1).split("/", -1)) {
       // A boolean on the way holds for everything below it.
       if (!unknownAfterApply.isBoolean()) {
+        // The segment "0" is the index of a block's only item, and all others are names.
         unknownAfterApply =
             segment.equals("0") ? unknownAfterApply.path(0) : unknownAfterApply.path(segment);
       }
@@ -135,9 +153,16 @@ final class PlannedArgument {
     return String.join("\t", resource.type, argument.path, changes(), unsetValue());
   }
 
+  /**
+   * Describes what holds if the argument is left out: "kept" if the service chooses a value and
+   * keeps it, "kept without block" if it does so only while the whole block is left out, "=VALUE"
+   * for a default, and otherwise the empty text.
+   */
   private String unsetValue() {
     List<Variant> unsetVariants = variants.stream().filter(it -> !it.isSet()).toList();
     // With two unset variants, the first leaves out the argument, and the second its whole block.
+    // The service chooses a value if the block is missing, but removing only the argument replaces
+    // the resource, so the value is not kept in that case.
     if (unsetVariants.size() == 2
         && isComputed(unsetVariants.get(1))
         && replacing()
@@ -160,6 +185,10 @@ final class PlannedArgument {
         .orElse("");
   }
 
+  /**
+   * Whether the provider evidently keeps the old value when the argument is removed: a removal was
+   * planned and none replaces the resource, although every change of the value does.
+   */
   private boolean isKeptWhenRemoved() {
     return answers.keySet().stream().anyMatch(step -> !step.to().isSet())
         && replacing().allMatch(step -> step.to().isSet())
@@ -186,12 +215,15 @@ final class PlannedArgument {
    * "presence" (both of these), "decrease", "increase", "some", or pairs such as {@code a>b}.
    */
   private String changes() {
+    // If no change between two values replaces the resource, only setting or removing one does.
     if (replacing().noneMatch(PlannedArgument::isBetweenValues)) {
       boolean replacesWhenSet = replacing().anyMatch(step -> step.to().isSet());
       boolean replacesWhenUnset = replacing().anyMatch(step -> step.from().isSet());
-      boolean hasPairs = answers.keySet().stream().anyMatch(PlannedArgument::isBetweenValues);
+      boolean hasStepsBetweenValues =
+          answers.keySet().stream().anyMatch(PlannedArgument::isBetweenValues);
+      // If no step between two values was planned, nothing shows that such a change is harmless.
       return replacesWhenSet && replacesWhenUnset
-          ? (hasPairs ? "presence" : "any")
+          ? (hasStepsBetweenValues ? "presence" : "any")
           : replacesWhenSet ? "set" : "unset";
     } else if (replacesExactly(step -> true)) {
       return "any";
@@ -206,6 +238,7 @@ final class PlannedArgument {
       }
     }
     boolean areAllScalar = setVariants.stream().allMatch(it -> it.value.isValueNode());
+    // A collection cannot be written as a pair such as "a>b".
     return !areAllScalar
         ? "some"
         : replacing()

@@ -26,15 +26,28 @@ import java.util.regex.Pattern;
  * cells are unknown where they agree with the label, and wrong where they contradict it.
  */
 public final class ProductionScore {
+
+  /** What fails: a member of the store, a node, or a zone; or the store restarts. */
   private static final List<String> FAULTS = List.of("member", "node", "zone", "restart");
+
+  /** The outcomes of a fault: whether writes continue, and how much data is lost. */
   private static final List<String> FIELDS = List.of("writes", "loss");
 
+  /** The number of repositories in which the review took production for the main deployment. */
   private int rightMainDeployments;
+
+  /**
+   * The number of stores that the labels mark as their repository's main one; each repository has
+   * one.
+   */
   private int mainStores;
+
   private int rightMainStores;
   private int rightCells;
   private int wrongCells;
   private int unknownCells;
+
+  /** The unknown cells of stores that are defined in a chart or module outside the repository. */
   private int unknownCellsOfExternalSources;
 
   private ProductionScore() {}
@@ -42,6 +55,7 @@ public final class ProductionScore {
   public static void main(String[] args) throws IOException, InterruptedException {
     Map<String, List<Table.Row>> labels =
         Table.read(Table.LABELS.resolve("production-stores.tsv")).stream()
+            // The repositories are labelled in rounds, and only the requested round is scored.
             .filter(row -> row.get("round").equals(args[2]))
             .collect(groupingBy(row -> row.get("repo"), LinkedHashMap::new, toList()));
     ProductionScore score = new ProductionScore();
@@ -55,14 +69,14 @@ public final class ProductionScore {
     score.print();
   }
 
-  private void add(String repository, List<Table.Row> stores, JsonNode report) {
+  private void add(String repository, List<Table.Row> labelledStores, JsonNode report) {
     String mainEnvironment =
         Json.list(report, "environments").stream()
             .filter(environment -> environment.path("main").asBoolean())
             .map(environment -> Json.text(environment, "name"))
             .findFirst()
             .orElse("");
-    String labelledEnvironment = stores.get(0).get("environment");
+    String labelledEnvironment = labelledStores.get(0).get("environment");
     boolean isProduction = isProduction(mainEnvironment, labelledEnvironment, report);
     rightMainDeployments += isProduction ? 1 : 0;
     System.out.printf(
@@ -72,7 +86,7 @@ public final class ProductionScore {
         Json.list(report, "failures").stream()
             .filter(outcome -> Json.text(outcome, "environment").equals(mainEnvironment))
             .toList();
-    for (Table.Row store : stores) {
+    for (Table.Row store : labelledStores) {
       boolean isRight = compare(store, outcomesOf(store, outcomes), isProduction);
       if (store.get("main").equals("yes")) {
         mainStores++;
@@ -81,7 +95,11 @@ public final class ProductionScore {
     }
   }
 
-  /** A review may give production a name of its own, unless another deployment has the label's. */
+  /**
+   * Whether the deployment that the review calls main is the labelled production deployment. The
+   * name "production" always counts. Any other name must contain the label as a segment, unless no
+   * deployment does: the review may then have named production differently.
+   */
   private static boolean isProduction(
       String mainEnvironment, String labelledEnvironment, JsonNode report) {
     String normalizedLabel =
@@ -100,6 +118,7 @@ public final class ProductionScore {
   /** Counts and prints the cells of a store, and tells whether all are right. */
   private boolean compare(Table.Row store, List<JsonNode> outcomes, boolean isProduction) {
     // A "referenced-" store is defined in a chart or module outside the repository.
+    // It counts only if the review chose the right deployment and still found no such store.
     boolean isInExternalSource =
         isProduction && outcomes.isEmpty() && store.get("form").startsWith("referenced-");
     List<String> differences = new ArrayList<>();
@@ -117,6 +136,7 @@ public final class ProductionScore {
         }
         differences.add(
             "%s %s is %s, labelled %s".formatted(fault, field, reportedValue, labelledValues));
+        // Here, agreement means that the value is right, but comes from the wrong deployment.
         if (agrees || reportedValue.equals("unknown")) {
           unknownCells++;
           unknownCellsOfExternalSources += isInExternalSource ? 1 : 0;
@@ -177,6 +197,9 @@ public final class ProductionScore {
         .anyMatch(name -> name.matcher(component.toLowerCase(Locale.ROOT)).find());
   }
 
+  /**
+   * Whether the evidence of any of the outcomes lies in the file in which the store is labelled.
+   */
   private static boolean cites(List<JsonNode> outcomes, Table.Row store) {
     return outcomes.stream()
         .flatMap(outcome -> Json.list(outcome, "evidence").stream())

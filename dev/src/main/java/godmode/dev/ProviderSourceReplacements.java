@@ -25,6 +25,7 @@ public final class ProviderSourceReplacements {
 
   public static void main(String[] args) throws Exception {
     List<String> rows = new ArrayList<>();
+    // The first two arguments are the provider and its revision.
     for (String pair : List.of(args).subList(2, args.length)) {
       String[] typeAndFile = pair.split("=", 2);
       Matcher argument = ARGUMENT.matcher(Files.readString(Path.of(typeAndFile[1])));
@@ -33,17 +34,27 @@ public final class ProviderSourceReplacements {
         if (hasSetting(schema, "ForceNew: +true")) {
           // A DiffSuppressFunc hides some changes, so those replace nothing.
           String changes = hasSetting(schema, "DiffSuppressFunc") ? "some" : "any";
-          boolean isFilled =
+          boolean isFilledWhenUnset =
               hasSetting(schema, "Computed: +true") || hasSetting(schema, "Default(Func)?:");
+          // The columns are the type, the argument, the changes that replace the resource, and
+          // "kept" if the argument gets a value although it is not written.
           rows.add(
               String.join(
-                  "\t", typeAndFile[0], argument.group(1), changes, isFilled ? "kept" : ""));
+                  "\t",
+                  typeAndFile[0],
+                  argument.group(1),
+                  changes,
+                  isFilledWhenUnset ? "kept" : ""));
         }
       }
     }
     ReplacementTables.write(args[0], "ProviderSourceReplacements from " + args[1], rows);
   }
 
+  /**
+   * Whether a pattern matches a setting of the argument itself, and not of a nested schema, which
+   * is indented further.
+   */
   private static boolean hasSetting(String schema, String setting) {
     return Pattern.compile("(?m)^\\t{4}" + setting).matcher(schema).find();
   }

@@ -69,7 +69,13 @@ public final class ReaderFidelity {
   /** Matches the content hash that Kustomize appends to the name of a ConfigMap or Secret. */
   private static final Pattern HASH_SUFFIX = Pattern.compile("-[2456789bcdfghkmt]{10}$");
 
-  /** Something to read: a chart, an overlay or a project. */
+  /**
+   * Something to read: a chart, an overlay or a Compose project.
+   *
+   * @param kind "helm", "kustomize" or "compose"
+   * @param folder the folder of the input, relative to the checkout
+   * @param files the Compose files to pass to the tool; empty for the other kinds
+   */
   private record Input(String kind, Path checkout, String folder, List<String> files) {
     @Override
     public String toString() {
@@ -77,7 +83,12 @@ public final class ReaderFidelity {
     }
   }
 
-  /** What a reader made of an input, and what it could not read. */
+  /**
+   * What a reader made of an input, and what it could not read.
+   *
+   * @param facts the compared values, by keys such as "Deployment web replicas"
+   * @param renamed for each name or path that the tool prints, the text that the reader has instead
+   */
   private record Reading(
       Map<String, String> facts, Map<String, String> renamed, List<ReadProblem> problems) {
     /** References to objects that an overlay renames are read by the names in the base. */
@@ -89,10 +100,10 @@ public final class ReaderFidelity {
     }
   }
 
-  private final Map<Path, DirectorySnapshot> snapshots = new HashMap<>();
-  private final Map<Path, HelmCharts> charts = new HashMap<>();
-  private final Map<Path, Kustomizations> kustomizations = new HashMap<>();
-  private final Map<Path, List<ComposeProject>> projects = new HashMap<>();
+  private final Map<Path, DirectorySnapshot> snapshotsByCheckout = new HashMap<>();
+  private final Map<Path, HelmCharts> chartsByCheckout = new HashMap<>();
+  private final Map<Path, Kustomizations> kustomizationsByCheckout = new HashMap<>();
+  private final Map<Path, List<ComposeProject>> projectsByCheckout = new HashMap<>();
   private final boolean verbose;
 
   private ReaderFidelity(boolean verbose) {
@@ -163,6 +174,7 @@ public final class ReaderFidelity {
             }
             continue;
           }
+          // The order is the same in each round, so the inputs of earlier rounds come up again.
           if (!drawnInputs.add(input)) {
             continue;
           }
@@ -197,10 +209,11 @@ public final class ReaderFidelity {
         total == 0 ? 0 : 100.0 * (equalCount + unreadCount) / total);
   }
 
+  /** The inputs that have been scored already. */
   private final Set<Input> drawnInputs = new HashSet<>();
 
   private DirectorySnapshot snapshot(Path checkout) {
-    return snapshots.computeIfAbsent(
+    return snapshotsByCheckout.computeIfAbsent(
         checkout,
         path -> {
           try {
@@ -212,16 +225,19 @@ public final class ReaderFidelity {
   }
 
   private HelmCharts charts(Path checkout) {
-    return charts.computeIfAbsent(checkout, path -> HelmCharts.of(snapshot(path), unused -> true));
+    // The predicate accepts every path, so that charts among tests and examples are read too.
+    return chartsByCheckout.computeIfAbsent(
+        checkout, path -> HelmCharts.of(snapshot(path), unused -> true));
   }
 
   private Kustomizations kustomizations(Path checkout) {
-    return kustomizations.computeIfAbsent(
+    // The predicate accepts every path, so that overlays among tests and examples are read too.
+    return kustomizationsByCheckout.computeIfAbsent(
         checkout, path -> Kustomizations.of(snapshot(path), unused -> true));
   }
 
   private List<ComposeProject> projects(Path checkout) {
-    return projects.computeIfAbsent(
+    return projectsByCheckout.computeIfAbsent(
         checkout, path -> ComposeProjectFinder.of(snapshot(path), problem -> {}));
   }
 
@@ -229,6 +245,7 @@ public final class ReaderFidelity {
     return switch (kind) {
       case "helm" ->
           charts(checkout).rendered().stream()
+              // Helm runs without extra values files, which corresponds to the default environment.
               .filter(chart -> chart.environment().equals(Environment.DEFAULT))
               .map(chart -> new Input(kind, checkout, chart.folder(), List.of()))
               .toList();
@@ -283,6 +300,8 @@ public final class ReaderFidelity {
       String toolValue = toolFacts.getOrDefault(key, "(nothing)");
       String readerValue = reading.facts().getOrDefault(key, "(nothing)");
       if (!reading.agrees(toolValue, readerValue)) {
+        // The reader admits a gap either in the value, or by reporting a problem and omitting the
+        // fact.
         boolean isUnread =
             readerValue.contains(UNREAD)
                 || (readerValue.equals("(nothing)") && !reading.problems().isEmpty());
@@ -316,10 +335,10 @@ public final class ReaderFidelity {
               .filter(candidate -> candidate.folder().equals(input.folder()))
               .findFirst()
               .orElseThrow();
-      Map<ConfigNode, String> names = new HashMap<>();
+      Map<ConfigNode, String> deployedNames = new HashMap<>();
       Map<String, String> renamed = new HashMap<>();
       for (KustomizedObject object : built.objects()) {
-        names.put(object.root(), object.deployedName());
+        deployedNames.put(object.root(), object.deployedName());
         renamed.put(object.deployedName(), object.root().text("metadata.name").orElse(""));
       }
       List<ReadProblem> problems =
@@ -330,7 +349,7 @@ public final class ReaderFidelity {
       return new Reading(
           objectFacts(
               built.objects().stream().map(KustomizedObject::root).toList(),
-              root -> names.getOrDefault(root, "")),
+              root -> deployedNames.getOrDefault(root, "")),
           renamed,
           problems);
     }
@@ -338,8 +357,11 @@ public final class ReaderFidelity {
         projects(input.checkout()).stream()
             .filter(candidate -> candidate.folder().equals(input.folder()))
             .filter(candidate -> candidate.files().containsAll(input.files()))
+            // Several projects may share these files, and the smallest one adds the fewest
+            // overrides.
             .min(Comparator.comparingInt(candidate -> candidate.files().size()))
             .orElseThrow();
+    // Compose prints the project's folder as an absolute path where the reader has ".".
     return new Reading(
         services(project, input),
         Map.of(input.checkout().resolve(input.folder()).toString(), "."),
@@ -348,6 +370,7 @@ public final class ReaderFidelity {
 
   private static List<ReadProblem> problemsIn(Collection<ReadProblem> problems, String folder) {
     return problems.stream()
+        // The empty folder is the root of the checkout, which contains every file.
         .filter(problem -> folder.isEmpty() || problem.at().file().startsWith(folder + "/"))
         .toList();
   }
@@ -429,6 +452,7 @@ public final class ReaderFidelity {
 
   // ---- facts of Kubernetes objects
 
+  /** Gives the name under which a Kubernetes object is deployed. */
   private interface Name {
     String of(ConfigNode root);
   }
@@ -532,6 +556,9 @@ public final class ReaderFidelity {
         .collect(Collectors.joining("; "));
   }
 
+  /**
+   * Joins the given fields of all items of a YAML list into one text, which ignores their order.
+   */
   private static String list(Optional<ConfigNode> values, String... fields) {
     return values.filter(ConfigNode::isUnresolved).isPresent()
         ? UNREAD
@@ -565,6 +592,7 @@ public final class ReaderFidelity {
       return "";
     }
     ConfigNode node = value.get();
+    // A node is unresolved if the reader could not evaluate its template or variable.
     return node.isUnresolved() ? UNREAD : node.isScalar() ? node.written() : node.toString();
   }
 
@@ -579,6 +607,7 @@ public final class ReaderFidelity {
   /** Returns the source of a mount. A host path is made absolute, as Compose prints it. */
   private static String source(ComposeMount mount, Path checkout) {
     String expandedSource = mount.source().replaceFirst("^~", System.getProperty("user.home"));
+    // A remaining "$" is a variable that the reader could not resolve.
     if (expandedSource.contains("$") || mount.target().contains("$")) {
       return UNREAD;
     }
@@ -608,6 +637,7 @@ public final class ReaderFidelity {
     facts.put(
         key + " volumes",
         service.volumes().stream()
+            // Compose drops a trailing slash from the target, unless the target is the root.
             .map(
                 mount ->
                     source(mount, checkout) + ":" + mount.target().replaceFirst("(?<=.)/$", ""))

@@ -60,8 +60,13 @@ final class RenderingCopy {
   /** Matches {@code requiredEnv "NAME"}; group 1 is the name. */
   private static final Pattern REQUIRED_VARIABLE = Pattern.compile("requiredEnv\\s+\"(\\w+)\"");
 
+  /** The folder that holds the copy, and serves as the home and temporary folder of the tools. */
   private final Path home;
+
+  /** The folder with local copies of the charts that would otherwise be downloaded. */
   private final Path charts;
+
+  /** The environment variables that the copied templates demand with {@code requiredEnv}. */
   private final Set<String> requiredVariables = new TreeSet<>();
 
   /**
@@ -110,12 +115,15 @@ final class RenderingCopy {
       String withoutRemotes =
           REMOTE_RESOURCE.matcher(PLUGINS.matcher(text).replaceAll("")).replaceAll("");
       // Kustomize refuses a file in which nothing is left.
+      // An empty "buildMetadata" keeps an edited file from being empty, but the key must not appear
+      // twice.
       return withoutRemotes.equals(text) || text.contains("buildMetadata")
           ? withoutRemotes
           : withoutRemotes + "\nbuildMetadata: []\n";
     }
     REQUIRED_VARIABLE.matcher(text).results().forEach(it -> requiredVariables.add(it.group(1)));
     String withoutCalls = FORBIDDEN.matcher(text).replaceAll("refused_$0");
+    // The remaining edits concern only the files of Helmfile.
     if (!fileName.startsWith("helmfile") && !HELMFILE.matcher(text).find()) {
       return withoutCalls;
     }
@@ -123,6 +131,7 @@ final class RenderingCopy {
         CHART_URL.matcher(withoutCalls).replaceAll(url -> url.group().replaceAll("[^\\w.-]+", "_"));
     String withoutHooks = HELMFILE_CODE.matcher(offline).replaceAll("");
     // Helmfile refuses a base in which nothing is left.
+    // The pattern matches a text of only white space and comments.
     return withoutHooks.matches("(?:\\s|#.*+)*+")
         ? "helmDefaults: {}\n"
         : REMAINING_CODE.matcher(withoutHooks).replaceAll("refused_$1");

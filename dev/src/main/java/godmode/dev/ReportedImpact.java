@@ -15,6 +15,10 @@ final class ReportedImpact {
   /** Matches a path parameter in any style: {@code :id}, {@code <id>} or <code>{id}</code>. */
   private static final Pattern PARAMETER = Pattern.compile(":\\w+|<[^>]*>|\\{[^}]*}");
 
+  /**
+   * The report's rows for one environment; each says what a function does while a component is
+   * down.
+   */
   private final List<JsonNode> rows;
 
   ReportedImpact(JsonNode report, String environment) {
@@ -34,6 +38,7 @@ final class ReportedImpact {
     return functions.stream()
         .filter(function -> isSameRoute(function, route))
         .findFirst()
+        // A function whose name is not a route stands for the whole service.
         .or(() -> functions.stream().filter(it -> !ROUTE.matcher(it).matches()).findFirst())
         .map(function -> effect(function, downComponent))
         .orElse(UNKNOWN);
@@ -48,7 +53,10 @@ final class ReportedImpact {
         .orElse("works");
   }
 
-  /** The handler is the one component of a function that is needed without a reason. */
+  /**
+   * Returns the functions whose requests the service handles. A row's "because" says why the
+   * function depends on the component, and is empty only for the handler itself.
+   */
   private List<String> functionsHandledBy(String service) {
     return rows.stream()
         .filter(row -> Json.text(row, "component").equals(service))
@@ -58,13 +66,13 @@ final class ReportedImpact {
   }
 
   private static boolean isSameRoute(String function, String route) {
-    Matcher computed = ROUTE.matcher(withoutParameterNames(function));
-    Matcher called = ROUTE.matcher(withoutParameterNames(route));
+    Matcher functionRoute = ROUTE.matcher(withoutParameterNames(function));
+    Matcher calledRoute = ROUTE.matcher(withoutParameterNames(route));
     // A function without an HTTP method accepts all.
-    return computed.matches()
-        && called.matches()
-        && computed.group(2).equals(called.group(2))
-        && (computed.group(1) == null || computed.group(1).equals(called.group(1)));
+    return functionRoute.matches()
+        && calledRoute.matches()
+        && functionRoute.group(2).equals(calledRoute.group(2))
+        && (functionRoute.group(1) == null || functionRoute.group(1).equals(calledRoute.group(1)));
   }
 
   private static String withoutParameterNames(String route) {

@@ -46,6 +46,7 @@ public final class Reproductions {
             "\t",
             result.verdict().toString(),
             result.experiment().name(),
+            // If no server was started, its name and version stay empty.
             result.server().map(it -> it.name() + "\t" + it.version()).orElse("\t"),
             result.reason()));
   }

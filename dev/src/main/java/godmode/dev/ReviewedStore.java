@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
 /**
  * A store that Kubernetes runs or that its workloads address, as a review sees it.
  *
+ * @param analysis what faults do to the store in one environment
+ * @param component the store in the topology of that environment
  * @param units the overlays, charts or files that deploy it, or else address it
  */
 record ReviewedStore(StoreAnalysis analysis, Component component, Set<String> units) {
@@ -36,6 +38,7 @@ record ReviewedStore(StoreAnalysis analysis, Component component, Set<String> un
     List<Evidence> evidence = DetectorRunner.run(snapshot, CATALOG);
     Map<SourceLocation, List<Evidence>> clusterEvidenceByLocation =
         evidence.stream()
+            // CLUSTER stands for Kubernetes manifests, charts, overlays and operator resources.
             .filter(it -> it.source().platform() == SourceFileKind.CLUSTER)
             .collect(Collectors.groupingBy(Evidence::at));
     Topology topology =
@@ -51,10 +54,12 @@ record ReviewedStore(StoreAnalysis analysis, Component component, Set<String> un
           component.detectionSites().stream()
               .flatMap(
                   site -> clusterEvidenceByLocation.getOrDefault(site.at(), List.of()).stream())
+              // For a store that a manifest runs, the files that merely address it do not count.
               .filter(it -> !isDeployed || deploys(it.claim()))
               .map(Evidence::source)
               .toList();
       // A store can move to another environment than that of its files, as those of a demo do.
+      // An environment "selects" itself and its variants, as "default" does "default/compose".
       boolean isMoved = sources.stream().noneMatch(it -> it.environment().selects(environment));
       Set<String> units =
           sources.stream()
@@ -62,6 +67,7 @@ record ReviewedStore(StoreAnalysis analysis, Component component, Set<String> un
               // A unit is named like "UNIT in ENVIRONMENT", and only its first part is compared.
               .map(source -> source.unit().replaceFirst(" in .*", ""))
               .collect(Collectors.toSet());
+      // A store without units appears in no Kubernetes file.
       if (!units.isEmpty()) {
         stores.add(new ReviewedStore(store, component, units));
       }

@@ -23,13 +23,19 @@ import java.util.stream.Stream;
 final class SampleResource {
   /** One attribute of the schema, at any depth. */
   static final class Argument {
+
+    /** The names of the enclosing blocks and of the attribute, joined by dots. */
     final String path;
+
     final JsonNode schema;
+
+    /** The values to try; empty if no valid one is known. */
     List<JsonNode> values = List.of();
 
     /** Whether the values are all that the provider allows. */
     boolean isEnumeration;
 
+    /** Whether the seed gives the values, in which case they are never corrected. */
     private boolean isSeeded;
 
     /** The index of the candidate values that are tried; it grows with each refusal. */
@@ -56,7 +62,13 @@ final class SampleResource {
   }
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  /**
+   * Entries of a schema that are bookkeeping of Terraform or the provider, not settings of the
+   * resource.
+   */
   private static final Set<String> NOT_ARGUMENTS = Set.of("id", "tags_all", "timeouts");
+
   private static final int ENUMERATION_MAX = 12;
 
   /** Matches a provider's list of values, as in {@code to be one of [a b]}; group 1 is the list. */
@@ -104,6 +116,7 @@ final class SampleResource {
       Argument argument = new Argument(prefix + entry.getKey(), schema);
       boolean isSettable =
           schema.path("optional").asBoolean() || schema.path("required").asBoolean();
+      // A write-only argument is never kept in the state, so a plan cannot compare its values.
       if (isSettable
           && !NOT_ARGUMENTS.contains(argument.path)
           && !schema.path("write_only").asBoolean()) {
@@ -168,6 +181,8 @@ final class SampleResource {
   private static void addMissing(ObjectNode state, JsonNode reported) {
     for (Map.Entry<String, JsonNode> entry : reported.properties()) {
       JsonNode planned = state.path(entry.getKey());
+      // An array that starts with an object is a block, whose own gaps are filled. Any other value
+      // is added only if the plan has none, or an empty list.
       if (planned.path(0) instanceof ObjectNode block) {
         addMissing(block, entry.getValue().path(0));
       } else if (!state.hasNonNull(entry.getKey()) || (planned.isArray() && planned.isEmpty())) {
@@ -201,6 +216,7 @@ final class SampleResource {
           }
         });
     for (Map.Entry<String, JsonNode> context : seed.path("with").properties()) {
+      // The key names either the argument or a block around it, or else "argument=value".
       if ((argument.path + ".").startsWith(context.getKey() + ".")
           || context.getKey().equals(argument.path + "=" + value.asText())) {
         context
@@ -221,6 +237,7 @@ final class SampleResource {
     ObjectNode base = base();
     for (int dot = argument.path.indexOf('.'); dot > 0; dot = argument.path.indexOf('.', dot + 1)) {
       String block = argument.path.substring(0, dot);
+      // The outermost enclosing block that the base does not have is the one to leave out.
       if (base.at(pointer(block)).isMissingNode()) {
         ObjectNode body = with(argument, argument.values.get(0));
         set(body, block, NODES.nullNode());
@@ -250,6 +267,7 @@ final class SampleResource {
     }
   }
 
+  /** Adds a block, or an argument with its first value, unless the configuration has it already. */
   private void add(ObjectNode body, String path) {
     Argument argument = arguments.get(path);
     if (blockSchemasByPrefix.containsKey(path + ".")) {
@@ -300,6 +318,7 @@ final class SampleResource {
       exclude(tried, List.of(withoutIndexes(conflict.group(1))));
     } else if (group.find()) {
       List<String> paths = Stream.of(withoutIndexes(group.group(2)).split(",", -1)).toList();
+      // The provider demands all of the arguments, at least one of them, or only one of them.
       switch (group.group(1)) {
         case "all" -> paths.forEach(path -> tried.companions.put(path, true));
         case "one" -> tried.companions.put(paths.get(0), true);
@@ -307,6 +326,8 @@ final class SampleResource {
       }
     } else {
       Argument refusedArgument = culprit(tried, problem).orElse(tried);
+      // Values from the seed or from the provider's own list are not guesses, and each argument is
+      // corrected at most once in a round.
       if (!refusedArgument.isSeeded
           && !refusedArgument.isEnumeration
           && corrected.add(refusedArgument)) {
@@ -333,6 +354,10 @@ final class SampleResource {
         .findFirst();
   }
 
+  /**
+   * Returns the paths of the arguments with this name at any depth in the block; none for the top
+   * level.
+   */
   private Stream<String> below(String block, String name) {
     return arguments.keySet().stream()
         .filter(it -> !block.isEmpty() && it.startsWith(block + ".") && it.endsWith("." + name));

@@ -22,10 +22,17 @@ abstract class ServerBuild {
   /** The name of the table, key or other item that is written, and looked for after a restart. */
   private static final String MARKER = "kept_item";
 
+  /** Provides the private folder and the ports, and runs the processes. */
   final Sandbox sandbox;
+
+  /** The folder in which the build is installed. */
   final Path home;
+
   final int port;
+
+  /** Environment variables such as {@code PGDATA=...}, and command-line options. */
   private final List<String> settings;
+
   private final List<Server> running = new ArrayList<>();
 
   private ServerBuild(Sandbox sandbox, Path home, List<String> settings) throws IOException {
@@ -59,6 +66,7 @@ abstract class ServerBuild {
   abstract List<String> command(Path volume, List<String> options, List<String> variables)
       throws IOException;
 
+  /** Stores an item named {@link #MARKER} in the running server. */
   abstract void write() throws IOException;
 
   /** Lists the tables, keys or users of the running server. */
@@ -157,6 +165,7 @@ abstract class ServerBuild {
     List<String> command(Path volume, List<String> options, List<String> variables)
         throws IOException {
       List<String> server = line("mysqld", "--no-defaults --datadir=" + volume);
+      // MySQL keeps its system schema in this folder, so an initialized volume has it.
       if (!Files.exists(volume.resolve("mysql"))) {
         sandbox.run("mysqld", concat(concat(server, options), List.of("--initialize-insecure")));
       }
@@ -253,6 +262,7 @@ abstract class ServerBuild {
     /** The port of epmd, Erlang's port mapper, through which rabbitmqctl finds the server. */
     private final int mapperPort;
 
+    /** The {@code env} command with the variables that the server and rabbitmqctl must share. */
     private List<String> environment = List.of();
 
     Rabbit(Sandbox sandbox, Path home, List<String> settings) throws IOException {

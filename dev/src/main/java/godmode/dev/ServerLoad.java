@@ -44,6 +44,8 @@ class ServerLoad {
 
   private static final Map<String, AtomicInteger> countsByOutcome = new TreeMap<>();
   private static final ConcurrentLinkedQueue<Long> latencyNanos = new ConcurrentLinkedQueue<>();
+
+  /** Whether the server has been told to stop. */
   private static volatile boolean stopping;
 
   public static void main(String[] args) throws Exception {
@@ -78,7 +80,7 @@ class ServerLoad {
     }
     // Simulations are slow, so these are still running when the server is told to stop.
     for (int i = 0; i < 16; i++) {
-      send(client, port, REQUESTS.get(REQUESTS.size() - 1), false);
+      send(client, port, REQUESTS.get(REQUESTS.size() - 1), /* isTimed= */ false);
     }
     Thread.sleep(200);
     stopping = true;
@@ -95,6 +97,12 @@ class ServerLoad {
     }
   }
 
+  /**
+   * Sends a request without waiting, and counts its outcome.
+   *
+   * @param request the path, the body and the expected status
+   * @param isTimed whether its latency is recorded
+   */
   private static void send(HttpClient client, int port, String[] request, boolean isTimed) {
     long start = System.nanoTime();
     boolean isSentAfterStop = stopping;
@@ -112,6 +120,8 @@ class ServerLoad {
                   if (isTimed) {
                     latencyNanos.add(System.nanoTime() - start);
                   }
+                  // A request may fail only if it was sent after the stop. With 429 or 503, the
+                  // server sheds load.
                   String outcome =
                       failure != null
                           ? isSentAfterStop ? "refused at the end" : "lost"
