@@ -53,9 +53,8 @@ public final class EvenMembershipRule implements FailureModelRule {
     RuleSubject cluster = store.subject();
     int voters = ConsultedQuorum.of(store, quorum.get(), facts).voters();
     Fact<Integer> peers = cluster.fact(Attributes.PEERS);
-    // PEERS is the length of the configured membership list. If a file sets it (not just a
-    // default),
-    // and the product votes by that list, unlisted members do not vote, so the count is misleading.
+    // PEERS is the length of the configured membership list. If a file sets it, and the product
+    // votes by that list, unlisted members do not vote, so the count is misleading.
     if (FactOriginChecks.isWritten(peers)
         && facts.consult(peers) < voters
         && ProductLookup.of(cluster)
@@ -69,8 +68,7 @@ public final class EvenMembershipRule implements FailureModelRule {
     // VOTERS is set only where the voters are not simply all members.
     String noun = cluster.fact(Attributes.VOTERS).isAbsent() ? "member" : "voter";
     if (voters % 2 == 1) {
-      return holds(
-          "%d %ss tolerate %s", voters, noun, Plural.of(Majority.tolerates(voters), "failure"));
+      return holds("%d %ss tolerate %s", voters, noun, toleratedFailures(voters));
     }
     if (excludesOneVoter(cluster)) {
       return notApplicable(
@@ -105,13 +103,14 @@ public final class EvenMembershipRule implements FailureModelRule {
   }
 
   private static RuleOutcome evenCountViolation(RuleSubject cluster, int voters, String noun) {
+    String shrink = "Or run " + (voters - 1) + ": remove one from the cluster before you stop it.";
     return violated(
             Severity.WARNING,
             "%s has %d %ss: it tolerates %s, the same as %d, and stops in a %d|%d split",
             cluster.id(),
             voters,
             noun,
-            Plural.of(Majority.tolerates(voters), "failure"),
+            toleratedFailures(voters),
             voters - 1,
             voters / 2,
             voters / 2)
@@ -120,11 +119,10 @@ public final class EvenMembershipRule implements FailureModelRule {
                 + Majority.of(voters)
                 + " and adds no fault tolerance. Every decision waits for one more response, and"
                 + " in an even split neither side has a quorum.")
-        .fix(
-            MembershipFixes.grow(cluster, voters + 1, noun)
-                .or(
-                    "Or run "
-                        + (voters - 1)
-                        + ": remove one from the cluster before you stop it."));
+        .fix(MembershipFixes.grow(cluster, voters + 1, noun).or(shrink));
+  }
+
+  private static String toleratedFailures(int voters) {
+    return Plural.of(Majority.tolerates(voters), "failure");
   }
 }
