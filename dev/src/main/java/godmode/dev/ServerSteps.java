@@ -14,6 +14,8 @@ import java.util.List;
  * rows without an answer are run. {@code ServerStepsTest} compares godmode with the answers.
  */
 public final class ServerSteps {
+
+  /** Each row is one step: the build and the settings before and after it, then the answer. */
   static final Path TABLE = Table.LABELS.resolve("server-steps.tsv");
 
   /** The answer for a step after which the server runs with its data. */

@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * The table that one worker writes to, in a real PostgreSQL. A trigger can hold one insert and then
- * let it pass or fail, so a fault hits an exact step of a program that has no test code. Where the
- * API stores orders, it holds that commit instead.
+ * let it pass or fail, so a fault hits an exact step of a program that has no test code. If the
+ * program's API also writes each order to the database, the trigger holds that commit instead.
  */
 final class ShipmentTable {
   private static final String SUPERUSER = "postgres";
@@ -49,7 +49,7 @@ final class ShipmentTable {
   private final PostgresClient client;
   private final String url;
 
-  /** Creates the form's table in a schema of its own. */
+  /** Creates the tables of {@code form}, the program under test, in a schema of their own. */
   ShipmentTable(Sandbox sandbox, int port, ClientForm form) throws IOException {
     String user = form.name().replace('-', '_');
     client = new PostgresClient(port, SUPERUSER, sandbox.password());

@@ -45,7 +45,10 @@ final class SimulatedCluster implements AutoCloseable {
   /**
    * A pod as the API server lists it.
    *
+   * @param app the value of its label {@code app}
    * @param node empty until it is scheduled
+   * @param isDeleted whether its deletion has been requested and is not finished yet
+   * @param isBroken whether it runs {@link #BROKEN_IMAGE}
    */
   record Pod(
       String name, String app, String node, boolean isReady, boolean isDeleted, boolean isBroken) {
@@ -61,12 +64,12 @@ final class SimulatedCluster implements AutoCloseable {
   SimulatedCluster() throws IOException {}
 
   /**
-   * @param timers flags for the controller manager
+   * @param controllerFlags flags for the controller manager
    */
-  void start(String... timers) throws Exception {
+  void start(String... controllerFlags) throws Exception {
     server.start();
     server.startController("kube-scheduler");
-    server.startController("kube-controller-manager", timers);
+    server.startController("kube-controller-manager", controllerFlags);
     for (String node : NODES) {
       String labels =
           "{'kubernetes.io/hostname': '%s', 'topology.kubernetes.io/zone': '%s'}"
@@ -92,7 +95,7 @@ final class SimulatedCluster implements AutoCloseable {
   }
 
   void apply(JsonNode object) throws IOException, InterruptedException {
-    HttpResponse<String> response = server.apply(object, false);
+    HttpResponse<String> response = server.apply(object, /* isDryRun= */ false);
     if (response.statusCode() >= 300) {
       throw new IllegalStateException(response.body());
     }
@@ -111,7 +114,8 @@ final class SimulatedCluster implements AutoCloseable {
   }
 
   void cordon(String node, boolean isCordoned) throws IOException, InterruptedException {
-    server.patch(node(node), "", "{\"spec\":{\"unschedulable\":" + isCordoned + "}}");
+    server.patch(
+        node(node), /* subresource= */ "", "{\"spec\":{\"unschedulable\":" + isCordoned + "}}");
   }
 
   /** Asks once, as a drain does; a disruption budget may refuse. */
@@ -159,6 +163,7 @@ final class SimulatedCluster implements AutoCloseable {
   List<Pod> runKubelets() throws IOException, InterruptedException {
     List<Pod> pods = pods();
     for (Pod pod : pods) {
+      // No kubelet acts for a pod that is not scheduled or whose node is dead.
       if (pod.node().isEmpty() || deadNodes.contains(pod.node())) {
         continue;
       }
@@ -203,7 +208,7 @@ final class SimulatedCluster implements AutoCloseable {
     try {
       for (String node : NODES) {
         if (!deadNodes.contains(node)) {
-          server.apply(json(lease.formatted(node, now())), false);
+          server.apply(json(lease.formatted(node, now())), /* isDryRun= */ false);
         }
       }
     } catch (IOException e) {

@@ -43,6 +43,8 @@ public final class SourceFuzz {
   private static final Pattern ARGUMENTS = Pattern.compile("\\([^()]*\\)");
 
   private static final Pattern LINE = Pattern.compile(".+\\n");
+
+  /** Replacements for a word that a parser or detector is unlikely to expect. */
   private static final List<String> ODD_WORDS =
       List.of(
           "\"\"",
@@ -62,6 +64,7 @@ public final class SourceFuzz {
           "[]",
           "-1",
           "x.y.z");
+
   private static final Duration TIME_MAX = Duration.ofSeconds(10);
 
   private final Random random;
@@ -71,6 +74,8 @@ public final class SourceFuzz {
           .filter(detector -> detector.getClass().getName().startsWith("godmode.handlers."))
           .toList();
   private final Set<String> seenDefects = new HashSet<>();
+
+  /** The number of damaged files that still parse. */
   private int validCount;
 
   private SourceFuzz(long seed) {
@@ -80,6 +85,7 @@ public final class SourceFuzz {
   public static void main(String[] args) throws IOException {
     int count = Integer.parseInt(args[0]);
     SourceFuzz fuzz = new SourceFuzz(Long.parseLong(args[1]));
+    // Each example holds the text of its files by their relative path.
     List<Map<String, String>> examples = new ArrayList<>();
     for (String folder : List.of(args).subList(2, args.length)) {
       examples.add(read(Path.of(folder)));
@@ -138,6 +144,7 @@ public final class SourceFuzz {
 
   /** Most edits keep the file valid, because an invalid file never reaches the tracer. */
   private String damage(String text) {
+    // WORD is listed twice so that it is picked twice as often.
     Pattern unitPattern = pick(List.of(TOKEN, WORD, WORD, ARGUMENTS, LINE));
     List<MatchResult> parts = unitPattern.matcher(text).results().toList();
     if (parts.isEmpty()) {
@@ -146,6 +153,8 @@ public final class SourceFuzz {
     MatchResult part = pick(parts);
     String otherPart = pick(parts).group();
     String replacement;
+    // A word is only swapped, because dropping or doubling one usually breaks the syntax. Larger
+    // parts are also dropped or doubled.
     if (unitPattern.equals(WORD)) {
       replacement = random.nextBoolean() ? otherPart : pick(ODD_WORDS);
     } else if (unitPattern.equals(ARGUMENTS)) {

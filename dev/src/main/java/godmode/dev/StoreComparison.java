@@ -36,8 +36,10 @@ final class StoreComparison {
   /**
    * A command that prints a deployment.
    *
+   * @param name the name of the deployment in the report and in the table of explanations
+   * @param folder where the command runs, relative to the checkout; may end in a wildcard
    * @param owns whether the review of the repository puts a store into this deployment
-   * @param mayOwn whether a store comes from a file that it shares with others
+   * @param mayOwn whether a store comes from a file that this deployment shares with others
    */
   private record Rendering(
       String name,
@@ -46,14 +48,28 @@ final class StoreComparison {
       Predicate<ReviewedStore> owns,
       Predicate<ReviewedStore> mayOwn) {}
 
-  /** A store in the tool's output, and its counterpart in the review of the sources. */
+  /**
+   * A store in the tool's output, and its counterpart in the review of the sources.
+   *
+   * @param renderedOutcome the store as the review of the tool's output describes it
+   * @param sourceOutcome the store as the review of the repository describes it
+   */
   private record Pair(ReviewedStore renderedOutcome, ReviewedStore sourceOutcome) {}
 
+  /** The name of the repository, as {@code OWNER/NAME}. */
   private final String repository;
+
   private final Path checkout;
+
+  /** The folder that holds external charts and caches what the tools print. */
   private final Path work;
+
+  /** The rows that give the cause of each known difference. */
   private final List<Table.Row> explanations;
+
   private final Map<String, Integer> countsByResult = new TreeMap<>();
+
+  /** The copy of the checkout in which the tools run; null until an output is not in the cache. */
   private @Nullable RenderingCopy renderingCopy;
 
   private StoreComparison(
@@ -84,6 +100,7 @@ final class StoreComparison {
       StoreComparison comparison =
           new StoreComparison(
               entry.getKey(), Launcher.checkout(checkouts, entry.getKey()), work, explanations);
+      // The tools get this scratch folder for their copy of the checkout.
       Path home = Files.createTempDirectory("rendering").toRealPath();
       try {
         comparison.compare(entry.getValue(), home);
@@ -123,6 +140,8 @@ final class StoreComparison {
   private static List<Rendering> renderings(Table.Row row, DirectorySnapshot sources) {
     if (!row.get("command").equals(KUSTOMIZE)) {
       String environment = row.get("environment");
+      // The row selects its stores by the name of their environment, and by a pattern for the
+      // overlays, charts or files that deploy them (their "units").
       return List.of(
           new Rendering(
               row.get("folder") + " in " + environment,
@@ -131,7 +150,7 @@ final class StoreComparison {
               store ->
                   store.analysis().environment().baseName().equals(environment)
                       && store.units().stream().anyMatch(unit -> unit.matches(row.get("units"))),
-              store -> false));
+              /* mayOwn= */ store -> false));
     }
     Kustomizations kustomizations = Kustomizations.of(sources, DeployablePathFilter::isDeployed);
     return kustomizations.built().stream()
@@ -154,6 +173,7 @@ final class StoreComparison {
         store -> comesFrom(store, sharedPaths));
   }
 
+  /** Whether one of these files or overlay folders deploys the store. */
   private static boolean comesFrom(ReviewedStore store, Set<String> paths) {
     return store.units().stream()
         .anyMatch(unit -> paths.contains(unit.replaceFirst("/kustomization\\.ya?ml$", "")));
@@ -204,6 +224,8 @@ final class StoreComparison {
   private void compare(
       Rendering rendering, List<ReviewedStore> renderedStores, List<ReviewedStore> sourceStores) {
     String deployment = rendering.name();
+    // Pairing removes stores from both lists. What remains was missed by the review of the sources,
+    // or found only by it.
     List<ReviewedStore> missing = new ArrayList<>(renderedStores);
     List<ReviewedStore> extra = new ArrayList<>(sourceStores);
     // The best pairs come first, and each store is paired once.
@@ -235,6 +257,7 @@ final class StoreComparison {
       }
     }
     missing.forEach(store -> recordDifference(deployment, store, "missing", List.of()));
+    // A store from a shared file may belong to another deployment, so its absence is no difference.
     extra.stream()
         .filter(rendering.owns())
         .forEach(store -> recordDifference(deployment, store, "extra", List.of()));

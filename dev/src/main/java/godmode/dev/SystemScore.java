@@ -18,12 +18,18 @@ import java.util.stream.Collectors;
  */
 public final class SystemScore {
   private static final String WORKS = "works";
+
+  /** The observed or computed effect for a route that fails while the component is down. */
   private static final String STOPS = "stops";
 
+  /** The number of observed effects, one for each row. */
   private int effectCount;
+
   private int rightCount;
   private int unknownCount;
   private int observedWorkingCount;
+
+  /** The number of routes that stopped although they were computed to work or to be degraded. */
   private int failedUnexpectedly;
 
   private SystemScore() {}

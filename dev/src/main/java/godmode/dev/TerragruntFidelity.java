@@ -64,8 +64,14 @@ public final class TerragruntFidelity {
   private static final Pattern GET_ENV = Pattern.compile("get_env\\(\\s*\"(\\w+)\"\\s*([,)])");
 
   private final Path copyFolder;
+
+  /** The environment variables that some {@code get_env} call reads without a default. */
   private final Set<String> requiredVariables = new TreeSet<>();
+
+  /** The environment variables that some {@code get_env} call reads with a default. */
   private final Set<String> optionalVariables = new TreeSet<>();
+
+  /** How many units or inputs had each result, such as "inputs equal". */
   private final Map<String, Integer> counts = new TreeMap<>();
 
   private TerragruntFidelity(Path copyFolder) {
@@ -96,11 +102,12 @@ public final class TerragruntFidelity {
 
   private void compare(Path checkout) throws Exception {
     copy(checkout, this::withoutCalls);
-    Map<String, TerragruntInputs> readerResult =
+    // These are the inputs that godmode computes, by the path of each unit's configuration file.
+    Map<String, TerragruntInputs> inputsByUnitFile =
         TerraformReader.terragruntInputs(DirectorySnapshot.of(copyFolder));
     copy(checkout, text -> withoutState(withoutCalls(text)));
     RealTools.run(copyFolder, "git", "init");
-    for (Map.Entry<String, TerragruntInputs> unit : readerResult.entrySet()) {
+    for (Map.Entry<String, TerragruntInputs> unit : inputsByUnitFile.entrySet()) {
       Optional<String> rendered = render(copyFolder.resolve(RepositoryPath.folder(unit.getKey())));
       count(rendered.isPresent() ? "units compared" : "units skipped: " + reasonForRefusal());
       rendered.ifPresent(
@@ -167,6 +174,7 @@ public final class TerragruntFidelity {
 
   private String reasonForRefusal() throws IOException {
     String errors = Files.readString(copyFolder.resolveSibling("errors"));
+    // withoutCalls gave the forbidden names this prefix.
     if (errors.contains("refused_")) {
       return "they use a hook, or a function that runs a program or asks a cloud";
     } else if (errors.matches(
@@ -182,18 +190,22 @@ public final class TerragruntFidelity {
         .replace(copyFolder + "/", "");
   }
 
-  private void compare(String unit, TerragruntInputs readerResult, JsonNode toolValue) {
-    Set<String> names = new TreeSet<>(readerResult.known().keySet());
-    toolValue.fieldNames().forEachRemaining(names::add);
+  private void compare(String unit, TerragruntInputs computedInputs, JsonNode renderedInputs) {
+    Set<String> names = new TreeSet<>(computedInputs.known().keySet());
+    renderedInputs.fieldNames().forEachRemaining(names::add);
     for (String name : names) {
+      // An input that godmode does not know by name may be covered by its stand-in for all other
+      // inputs.
       Optional<Value> value =
-          Optional.ofNullable(readerResult.known().get(name)).or(readerResult::rest);
-      if (value.isEmpty() || !agrees(value.get(), toolValue.path(name))) {
+          Optional.ofNullable(computedInputs.known().get(name)).or(computedInputs::rest);
+      if (value.isEmpty() || !agrees(value.get(), renderedInputs.path(name))) {
+        // godmode lacks the input, or computes another value.
         count("inputs different");
         System.out.printf(
             "  %s: %s is %s, not %s%n",
-            unit, name, toolValue.path(name), value.map(Value::toString).orElse("absent"));
+            unit, name, renderedInputs.path(name), value.map(Value::toString).orElse("absent"));
       } else if (value.get().reason().isEmpty()) {
+        // A value has a reason only if some part of it is unknown.
         count("inputs equal");
       } else {
         // Dropping the variable's name lets equal reasons be counted together.
@@ -202,38 +214,40 @@ public final class TerragruntFidelity {
     }
   }
 
-  private boolean agrees(Value readerResult, JsonNode toolValue) {
+  /** Whether godmode's value is compatible with Terragrunt's. An unknown part matches anything. */
+  private boolean agrees(Value computed, JsonNode rendered) {
     // Terragrunt prints an empty string for what it does not know, such as tolist([OUTPUT]).
-    if (!readerResult.reason().isEmpty() && toolValue.isTextual() && toolValue.asText().isEmpty()) {
+    if (!computed.reason().isEmpty() && rendered.isTextual() && rendered.asText().isEmpty()) {
       return true;
     }
-    return switch (readerResult.kind()) {
+    return switch (computed.kind()) {
+      // godmode claims no value here, so the caller counts the input as unknown.
       case UNKNOWN, ERROR -> true;
-      case NULL -> toolValue.isNull();
-      case BOOL -> toolValue.isBoolean() && toolValue.asText().equals(readerResult.partialText());
-      case NUMBER ->
-          toolValue.isNumber() && toolValue.asDouble() == readerResult.number().orElseThrow();
+      case NULL -> rendered.isNull();
+      case BOOL -> rendered.isBoolean() && rendered.asText().equals(computed.partialText());
+      case NUMBER -> rendered.isNumber() && rendered.asDouble() == computed.number().orElseThrow();
       case STRING ->
-          toolValue.isTextual()
-              && toolValue
+          // godmode writes "/repository" for the reviewed folder in absolute paths.
+          rendered.isTextual()
+              && rendered
                   .asText()
                   .replace(copyFolder.toString(), "/repository")
-                  .equals(readerResult.partialText());
+                  .equals(computed.partialText());
       case LIST, SET -> {
-        boolean agrees = toolValue.isArray() && toolValue.size() == readerResult.items().size();
-        for (int i = 0; agrees && i < toolValue.size(); i++) {
-          agrees = agrees(readerResult.items().get(i), toolValue.get(i));
+        boolean agrees = rendered.isArray() && rendered.size() == computed.items().size();
+        for (int i = 0; agrees && i < rendered.size(); i++) {
+          agrees = agrees(computed.items().get(i), rendered.get(i));
         }
         yield agrees;
       }
       case MAP ->
-          toolValue.isObject()
-              && toolValue.size() == readerResult.entries().size()
-              && readerResult.entries().entrySet().stream()
+          rendered.isObject()
+              && rendered.size() == computed.entries().size()
+              && computed.entries().entrySet().stream()
                   .allMatch(
                       entry ->
-                          toolValue.has(entry.getKey())
-                              && agrees(entry.getValue(), toolValue.get(entry.getKey())));
+                          rendered.has(entry.getKey())
+                              && agrees(entry.getValue(), rendered.get(entry.getKey())));
     };
   }
 

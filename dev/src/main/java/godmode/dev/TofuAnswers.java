@@ -29,6 +29,7 @@ public final class TofuAnswers {
     }
     StringBuilder answered = new StringBuilder();
     // Each set-up starts with a line "=== ", and each of its sections with a line "--- ".
+    // The first piece is the file's introduction, which is kept as it is.
     for (String setUp : Files.readString(file).split("(?m)^(?==== )", -1)) {
       answered.append(setUp.startsWith("=== ") ? answer(setUp) : setUp);
     }
@@ -47,7 +48,9 @@ public final class TofuAnswers {
           options = text.strip();
         } else if (heading.equals("--- expressions")) {
           text = answerAll(folder, options, text);
-        } else if (heading.startsWith("--- ")) {
+        } else if (heading.startsWith(
+            "--- ")) { // Any other section is a file, and its heading is the path.
+          // Any other section is a file, and its heading gives the path.
           Path file = folder.resolve(heading.substring("--- ".length()));
           Files.createDirectories(file.getParent());
           Files.writeString(file, text);
@@ -93,6 +96,7 @@ public final class TofuAnswers {
       byte[] text = Base64.getDecoder().decode(base64Line.get().replace("\"", ""));
       return new String(text, StandardCharsets.UTF_8).lines().toList();
     } else if (expressions.size() == 1) {
+      // The expression fails in a way that try() cannot catch, such as a syntax error.
       return List.of(ERROR);
     }
     int middle = expressions.size() / 2;

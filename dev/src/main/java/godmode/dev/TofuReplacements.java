@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  */
 public final class TofuReplacements {
   private static final Path FOLDER = Path.of("dev", "replacements");
+
+  /** How often the guessed values are validated; each round but the last corrects them. */
   private static final int CORRECTION_ROUNDS = 6;
 
   /** OpenTofu's time for one resource grows with the number of the others. */
@@ -49,6 +51,7 @@ public final class TofuReplacements {
     String provider = args[0];
     Path plugin = Path.of(args[1]);
     List<String> chosenTypes = List.of(args).subList(2, args.length);
+    // The seeds give the provider's configuration, the types to try, and values to guess.
     JsonNode seeds = Json.read(Files.readString(FOLDER.resolve(provider + ".json")));
     Path work = Files.createTempDirectory("tofu");
     OfflineTofu tofu = new OfflineTofu(work, provider, plugin, seeds.path("provider"));
@@ -71,13 +74,19 @@ public final class TofuReplacements {
     RealTools.run(Path.of("."), "rm", "-rf", work.toString());
   }
 
+  /**
+   * Plans changes of every argument. A variant is a configuration with one value of the argument,
+   * or without it, and a step is an update from one variant to another.
+   */
   private List<PlannedArgument> plan(List<SampleResource> resources) throws Exception {
     List<PlannedArgument> plannedArguments = withValidValues(resources);
     create(plannedArguments);
+    // A few steps show whether an argument can replace the resource; only then are all steps tried.
     update(plannedArguments, PlannedArgument::firstSteps);
     update(
         plannedArguments.stream().filter(PlannedArgument::canReplace).toList(),
         PlannedArgument::allSteps);
+    // A variant that is replaced even without a change proves nothing.
     plannedArguments.forEach(PlannedArgument::dropUnstable);
     return plannedArguments;
   }
@@ -104,12 +113,15 @@ public final class TofuReplacements {
         plannedArguments.forEach(
             it -> it.variants.forEach(variant -> toValidate.putIfAbsent(block(it, variant), it)));
       }
+      // Only new configurations are validated, and each counts as valid until a problem names it.
       toValidate.keySet().removeAll(valid);
       valid.addAll(toValidate.keySet());
+      // The arguments whose values have already been changed in this round.
       Set<Argument> corrected = new HashSet<>();
       for (List<Block> blocks : splitIntoRuns(List.copyOf(toValidate.keySet()))) {
         for (OfflineTofu.Problem problem : tofu.validate(blocks)) {
           Block block = blocks.get(problem.block());
+          // The block is always a key of the map; the default only rules out null.
           PlannedArgument tried = toValidate.getOrDefault(block, plannedArguments.get(0));
           valid.remove(block);
           if (isLast) {
@@ -145,6 +157,7 @@ public final class TofuReplacements {
       planned.variants.stream()
           .flatMap(variant -> Stream.ofNullable(refusals.get(block(planned, variant))))
           .forEach(message -> errorsByArgument.put(name(planned), message));
+      // A variant without a creation plan has no state from which an update could start.
       planned.variants.removeIf(variant -> variant.creation.isNull());
     }
   }
@@ -152,6 +165,8 @@ public final class TofuReplacements {
   /**
    * One update to plan.
    *
+   * @param planned the argument that the update changes
+   * @param step the configurations before and after the update
    * @param hasNewValue whether the service happens to have chosen the value that the step writes
    */
   private record Question(PlannedArgument planned, Step step, boolean hasNewValue) {
@@ -170,14 +185,18 @@ public final class TofuReplacements {
     List<Question> questions = new ArrayList<>();
     for (PlannedArgument planned : plannedArguments) {
       for (Step step : steps.apply(planned)) {
+        // An earlier call may have answered the step.
         if (!planned.answers.containsKey(step)) {
           questions.add(new Question(planned, step, false));
+          // If the step sets a value that the cloud service had chosen, the result may depend on
+          // whether the two are equal, so both cases are planned.
           if (planned.overwritesChoiceOfService(step)) {
             questions.add(new Question(planned, step, true));
           }
         }
       }
     }
+    // An answer is true if the update replaces the resource.
     Map<Question, Boolean> answers =
         ask(
             questions,
@@ -191,11 +210,17 @@ public final class TofuReplacements {
         .forEach(it -> it.planned().answer(it.step(), answers.getOrDefault(it, false)));
   }
 
+  /** Plans a batch of questions, and returns each answer by the index of its question. */
   private interface Plan<Q, A> {
     Map<Integer, A> of(List<Q> questions) throws Exception;
   }
 
-  /** After a crash of the provider, what is still open is asked again in two halves. */
+  /**
+   * Returns the answers that {@code plan} gives. After a crash of the provider, what is still open
+   * is asked again in two halves.
+   *
+   * @param refused receives each question that the provider rejects, with the error message
+   */
   private <Q, A> Map<Q, A> ask(List<Q> questions, Plan<Q, A> plan, BiConsumer<Q, String> refused)
       throws Exception {
     Map<Q, A> answers = new HashMap<>();
@@ -222,6 +247,8 @@ public final class TofuReplacements {
     resource.addReportedByService(state);
     // A set that the service fills is never empty, and providers take an empty one for unknown.
     for (Argument argument : resource.arguments.values()) {
+      // This finds the collections of strings that the plan leaves to the service and that are
+      // still unset.
       if (variant.creation.path("after_unknown").path(argument.path).asBoolean()
           && !state.hasNonNull(argument.path)
           && argument.schema.path("type").toString().matches("\\[\"(set|list)\",\"string\"]")) {
@@ -249,6 +276,7 @@ public final class TofuReplacements {
 
   private void write(String provider, String origin, List<PlannedArgument> plannedArguments)
       throws Exception {
+    // Both maps hold lines by resource type: the recorded plans, and the rules for the catalog.
     Map<String, List<String>> answers = new TreeMap<>();
     Map<String, List<String>> rules = new TreeMap<>();
     for (PlannedArgument planned : plannedArguments) {
@@ -294,6 +322,8 @@ public final class TofuReplacements {
       // The cells are the type, the argument's path, and the kind of change that replaces.
       String[] cells = row.split("\t", -1);
       String block = cells[0] + "\t" + cells[1].replaceFirst("\\.[^.]+$", "");
+      // The path has a dot if the argument is inside a block. The three kinds mean that adding or
+      // removing the argument replaces, not changing its value.
       boolean isCausedByBlock =
           cells[1].contains(".")
               && cells[2].matches("presence|set|unset")

@@ -42,7 +42,7 @@ public final class TopologyScore {
     }
   }
 
-  /** What both sides have, only the prediction has, and only the truth has. */
+  /** The numbers of items that both sides have, only the prediction has, and only the truth has. */
   private record Counts(int right, int extra, int missed) {
     Counts plus(Counts other) {
       return new Counts(right + other.right, extra + other.extra, missed + other.missed);
@@ -64,6 +64,7 @@ public final class TopologyScore {
     }
   }
 
+  /** The score of one application, with the names of the missed and extra items. */
   private record Result(
       Counts components,
       Counts connections,
@@ -91,8 +92,8 @@ public final class TopologyScore {
       JsonNode truth = Json.read(Files.readString(file));
       JsonNode predicted =
           Launcher.fromEnvironment().review(Path.of(args[0]).resolve(name), "--topology");
-      Result visible = score(truth, predicted, false);
-      Result published = score(truth, predicted, true);
+      Result visible = score(truth, predicted, /* countsInvisible= */ false);
+      Result published = score(truth, predicted, /* countsInvisible= */ true);
       add(sums, "visible components", visible.components);
       add(sums, "visible connections", visible.connections);
       add(sums, "visible together", visible.components.plus(visible.connections));
@@ -147,6 +148,7 @@ public final class TopologyScore {
       trueComponents.add(normalized(Json.text(component, "name")));
     }
     Set<String> foundComponents = new TreeSet<>(trueNamesById.values());
+    // The empty name stands for a user that the truth does not have.
     foundComponents.remove("");
 
     Map<Set<String>, Integer> trueCountsByPair = new HashMap<>();
@@ -164,6 +166,7 @@ public final class TopologyScore {
         invisiblePairs.add(pair);
       }
     }
+    // A pair that also has a visible connection is scored as usual.
     invisiblePairs.removeAll(trueCountsByPair.keySet());
 
     Set<Edge> predictedEdges = new HashSet<>();
@@ -173,10 +176,12 @@ public final class TopologyScore {
       String to = Json.text(connection, "target");
       String source = trueNamesById.getOrDefault(from, normalized(from));
       String target = trueNamesById.getOrDefault(to, normalized(to));
+      // One end is a user that the truth does not have, so the connection is not scored.
       if (source.isEmpty() || target.isEmpty()) {
         continue;
       }
       String kind = Json.text(connection, "kind");
+      // A consumer's connection is reversed, so that it points the way the messages flow.
       Edge edge = kind.equals("consume") ? new Edge(target, source) : new Edge(source, target);
       Set<Edge> directions = new HashSet<>(Set.of(edge));
       if (users.contains(from) || users.contains(to)) {
@@ -184,6 +189,8 @@ public final class TopologyScore {
       }
       predictedEdges.addAll(directions);
       // Start order and the connections of users are never counted as extra.
+      // The kind "dependency" is start order, and an edge has two directions only if one end is a
+      // user.
       if (kind.equals("dependency") || kind.equals("user") || directions.size() == 2) {
         optionalEdges.addAll(directions);
       }
@@ -205,6 +212,7 @@ public final class TopologyScore {
       Set<Edge> predictedEdges,
       Set<Edge> optionalEdges) {
     Map<Set<String>, Integer> predictedCountsByPair = counted(predictedEdges);
+    // Only these edges can count as extra.
     Set<Edge> firmEdges = new HashSet<>(predictedEdges);
     firmEdges.removeAll(optionalEdges);
     Map<Set<String>, Integer> firmCountsByPair = counted(firmEdges);
@@ -223,6 +231,7 @@ public final class TopologyScore {
     List<String> extra = new ArrayList<>();
     for (Map.Entry<Set<String>, Integer> entry : firmCountsByPair.entrySet()) {
       int surplus = entry.getValue() - trueCountsByPair.getOrDefault(entry.getKey(), 0);
+      // A connection that exists but that no file shows is not counted as extra.
       if (surplus > 0 && !invisiblePairs.contains(entry.getKey())) {
         extraCount += surplus;
         extra.add(String.join(" – ", entry.getKey()));
@@ -289,6 +298,7 @@ public final class TopologyScore {
   }
 
   private static List<JsonNode> aliases(JsonNode component) {
+    // The label files give the other names of a component under either key.
     return Json.list(component, component.has("aliases") ? "aliases" : "aliases_accepted_by_paper");
   }
 

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Replays commits of public repositories and scores their transitions: {@code TransitionScore
- * CLONES ROUND [PATTERN]}.
+ * CLONES ROUND [PATTERN]}. A transition is the harm that applying a commit does to a running
+ * system, such as a database that no longer starts. ROUND selects one set of labelled rows.
  *
  * <p>CLONES has one clone with its history per repository, named {@code OWNER+NAME}. Each commit is
  * compared with its first parent, as {@code check --since} does without configuration and without
@@ -29,7 +30,8 @@ import java.util.stream.Stream;
  * repository, form or commit.
  *
  * <p>A dangerous commit is named if a component with a labelled name gets any effect but {@code
- * interrupts}. Every transition of an ordinary commit is false, unless the labels confirm it.
+ * interrupts}, which only stops writes while the change is applied. Every transition of an ordinary
+ * commit is false, unless the labels confirm it.
  */
 public final class TransitionScore {
   private static final int SHORT_ID_LENGTH = 10;
@@ -38,10 +40,21 @@ public final class TransitionScore {
   private final Path clones;
   private int dangerousCount;
   private int namedCount;
+
+  /** The number of dangerous commits for which the reported effect is also the labelled one. */
   private int namedWithEffectCount;
+
   private int ordinaryCount;
+
+  /** The number of ordinary commits with a transition that the labels confirm. */
   private int withTrueTransition;
+
+  /** The number of ordinary commits with a transition that the labels do not confirm. */
   private int withFalseTransition;
+
+  /**
+   * The number of ordinary commits with a possibly dangerous change that the files cannot decide.
+   */
   private int withUnjudgedChange;
 
   private TransitionScore(Path clones) {
@@ -91,6 +104,7 @@ public final class TransitionScore {
   }
 
   private void addOrdinary(Table.Row label) throws IOException, InterruptedException {
+    // The row gives the last commit of a history, and how many commits to replay up to it.
     List<String> commits =
         git(
                 label,
@@ -108,11 +122,13 @@ public final class TransitionScore {
       ordinaryCount++;
       withUnjudgedChange += transitions.unjudged().isEmpty() ? 0 : 1;
       if (!transitions.found().isEmpty()) {
+        // The labels list abbreviated commit ids.
         boolean isTrue = label.words("confirmed").stream().anyMatch(commit::startsWith);
         withTrueTransition += isTrue ? 1 : 0;
         withFalseTransition += isTrue ? 0 : 1;
         print(isTrue ? "confirmed" : "FALSE", label, commit, transitions);
       } else if (!transitions.isEmpty()) {
+        // The commit has no transition, but a change that could not be judged.
         print("ordinary", label, commit, transitions);
       }
       before = after;

@@ -25,6 +25,7 @@ public final class TryPatterns {
     String godmode = arguments.length > 1 ? arguments[1] : "./godmode";
     List<String> projects = new ArrayList<>();
     for (Pattern pattern : PatternRegistry.onClassPath()) {
+      // A flavour is a target in which a pattern can be generated, such as plain Java or Spring.
       for (Flavour flavour : pattern.flavours()) {
         if (flavour.isJava()) {
           projects.add(generateProject(folder, godmode, pattern.name(), flavour.word()));
@@ -45,6 +46,7 @@ public final class TryPatterns {
     List<String> command =
         new ArrayList<>(
             List.of(godmode, "generate", name, "--out", folder.resolve(project).toString()));
+    // Plain Java needs no option.
     if (flavour.equals("spring")) {
       command.add("--spring");
     }

@@ -45,6 +45,7 @@ record YamlText(String path, List<String> lines) {
   /** Returns the index of the line after the last one that is nested under this one. */
   int end(int index) {
     int end = index + 1;
+    // Blank lines and comments do not end the block, but trailing ones are not part of it.
     for (int i = end; i < lines.size() && (!isContent(i) || depth(i) > depth(index)); i++) {
       end = isContent(i) ? i + 1 : end;
     }
@@ -55,6 +56,7 @@ record YamlText(String path, List<String> lines) {
   List<Integer> ancestors(int index) {
     List<Integer> ancestors = new ArrayList<>();
     int depth = depth(index);
+    // Nothing encloses a line at depth 0, and "---" starts the YAML document.
     for (int i = index - 1; i >= 0 && depth > 0 && !lines.get(i).startsWith("---"); i--) {
       if (isContent(i) && depth(i) < depth) {
         ancestors.add(i);
@@ -72,6 +74,7 @@ record YamlText(String path, List<String> lines) {
   List<Integer> children(int index) {
     List<Integer> children = new ArrayList<>();
     int end = end(index);
+    // Jumping to the end of a child skips the lines that are nested under it.
     for (int i = index + 1; i < end; i = isContent(i) ? end(i) : i + 1) {
       if (isContent(i)) {
         children.add(i);
