@@ -6,6 +6,10 @@ import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
 import godmode.templates.code.Theme;
 
+/**
+ * Describes the generated code for a phi accrual failure detector. Each mechanism names a safeguard
+ * in the generated code, and what goes wrong without it.
+ */
 @AutoService(PatternRecipe.class)
 public final class PhiAccrualDetectorRecipe implements PatternRecipe {
   @Override

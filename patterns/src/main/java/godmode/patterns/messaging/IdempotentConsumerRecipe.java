@@ -7,6 +7,11 @@ import godmode.templates.code.Pattern;
 import godmode.templates.code.Scope;
 import godmode.templates.code.Theme;
 
+/**
+ * Describes the generated code for an idempotent consumer. Each mechanism names a safeguard in the
+ * generated code, and what goes wrong without it. The {@code selectedBy} calls give a path in the
+ * design record, and the answers there that call for this pattern.
+ */
 @AutoService(PatternRecipe.class)
 public final class IdempotentConsumerRecipe implements PatternRecipe {
   @Override

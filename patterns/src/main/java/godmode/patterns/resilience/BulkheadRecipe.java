@@ -6,6 +6,10 @@ import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
 import godmode.templates.code.Theme;
 
+/**
+ * Describes the generated code for a bulkhead. Each mechanism names a safeguard in the generated
+ * code, and what goes wrong without it.
+ */
 @AutoService(PatternRecipe.class)
 public final class BulkheadRecipe implements PatternRecipe {
   @Override

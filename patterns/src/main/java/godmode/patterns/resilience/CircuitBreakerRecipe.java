@@ -6,6 +6,11 @@ import godmode.templates.code.Flavour;
 import godmode.templates.code.Pattern;
 import godmode.templates.code.Theme;
 
+/**
+ * Describes the generated code for a circuit breaker. Each mechanism names a safeguard in the
+ * generated code, and what goes wrong without it. The {@code selectedBy} calls give a path in the
+ * design record, and the answers there that call for this pattern.
+ */
 @AutoService(PatternRecipe.class)
 public final class CircuitBreakerRecipe implements PatternRecipe {
   @Override

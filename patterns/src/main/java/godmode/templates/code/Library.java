@@ -5,8 +5,9 @@ import java.util.Set;
 /**
  * A library that generated code needs, in the version that our build tests.
  *
- * @param group as Maven names it
- * @param artifact as Maven names it
+ * @param group its Maven group ID
+ * @param artifact its Maven artifact ID
+ * @param scope whether it is needed to compile, to run, or only to test
  */
 public record Library(String group, String artifact, Scope scope) {
   private static final Set<String> GROUPS_MANAGED_BY_SPRING_BOOT =

@@ -149,12 +149,12 @@ public record Pattern(
 
   /** A copy that is selected by one of these values at a path of the design record. */
   public Pattern selectedBy(String path, String... values) {
-    return selectedBy(path, false, values);
+    return selectedBy(path, /* matchesWord= */ false, values);
   }
 
   /** A copy that is selected if a text in the design record contains one of these words. */
   public Pattern selectedByWord(String path, String... words) {
-    return selectedBy(path, true, words);
+    return selectedBy(path, /* matchesWord= */ true, words);
   }
 
   /** A copy that is selected if a store runs one of these technologies, given by catalog id. */
@@ -222,6 +222,7 @@ public record Pattern(
   /** The template of one of its files. */
   public String template(Flavour flavour, String file) {
     String folder = theme.folder() + "/" + name + "/";
+    // Spring templates have a subfolder, because their file names can equal those of plain Java.
     return folder + (flavour == Flavour.SPRING ? "spring/" : "") + file + ".ftl";
   }
 }
