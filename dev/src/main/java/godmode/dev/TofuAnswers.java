@@ -48,8 +48,7 @@ public final class TofuAnswers {
           options = text.strip();
         } else if (heading.equals("--- expressions")) {
           text = answerAll(folder, options, text);
-        } else if (heading.startsWith(
-            "--- ")) { // Any other section is a file, and its heading is the path.
+        } else if (heading.startsWith("--- ")) {
           // Any other section is a file, and its heading gives the path.
           Path file = folder.resolve(heading.substring("--- ".length()));
           Files.createDirectories(file.getParent());
