@@ -57,6 +57,7 @@ final class LibraryFiles {
     }
   }
 
+  /** Parses YAML into nested maps, lists and strings. */
   private static Object parse(byte[] yaml) {
     return tree(new Yaml().compose(new StringReader(new String(yaml, StandardCharsets.UTF_8))));
   }
