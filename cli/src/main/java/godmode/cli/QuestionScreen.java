@@ -275,7 +275,8 @@ final class QuestionScreen {
     List<String> items = new ArrayList<>();
     items.add(missing.isEmpty() ? "    accept all" : "    answer what is missing (?)");
     items.addAll(QuestionText.items(rows, textSettings));
-    Prompt.Input input = prompt.choose(items, /* first= */ 0, /* hint= */ "", /* prompt= */ "");
+    Prompt.Input input =
+        prompt.choose(items, /* proposedIndex= */ 0, /* hint= */ "", /* prompt= */ "");
     if (input.command().isPresent() || !input.text().matches("\\d{1,3}")) {
       return input;
     }

@@ -8,6 +8,11 @@ import java.util.Locale;
 /**
  * A finding in a public repository, and how a model judged it against the files.
  *
+ * @param repository the repository, as {@code owner/name}
+ * @param commit the commit that was reviewed
+ * @param rule the name of the rule that reported the finding
+ * @param file the file of the finding, relative to the repository
+ * @param verdict the model's judgment
  * @param reported whether the current rules still report it
  */
 record FindingLabel(

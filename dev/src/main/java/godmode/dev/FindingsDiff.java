@@ -23,12 +23,12 @@ public final class FindingsDiff {
       System.exit(2);
     }
     List<FindingLabel> labels = FindingLabel.read(Table.LABELS.resolve(FindingLabel.FILE));
-    Map<String, String> commits = new TreeMap<>();
-    labels.forEach(label -> commits.put(label.repository(), label.commit()));
-    for (String repository : commits.keySet()) {
+    Map<String, String> commitsByRepository = new TreeMap<>();
+    labels.forEach(label -> commitsByRepository.put(label.repository(), label.commit()));
+    for (String repository : commitsByRepository.keySet()) {
       Path checkout = Launcher.checkout(Path.of(arguments[2]), repository);
       if (!Files.isDirectory(checkout)) {
-        System.out.println("missing: " + repository + " at " + commits.get(repository));
+        System.out.println("missing: " + repository + " at " + commitsByRepository.get(repository));
         continue;
       }
       List<FindingLabel> repositoryLabels =
@@ -60,10 +60,10 @@ public final class FindingsDiff {
   }
 
   private static String describe(JsonNode finding, List<FindingLabel> labels) {
-    JsonNode place = finding.path("locations").path(0);
+    JsonNode firstLocation = finding.path("locations").path(0);
     String rule = Json.text(finding, "rule");
-    String file = Json.text(place, "file");
-    int line = place.path("line").asInt();
+    String file = Json.text(firstLocation, "file");
+    int line = firstLocation.path("line").asInt();
     String label =
         labels.stream()
             .filter(it -> it.rule().equals(rule) && it.file().equals(file) && it.line() == line)

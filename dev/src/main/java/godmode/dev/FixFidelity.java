@@ -32,6 +32,10 @@ public final class FixFidelity {
   private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
   private static final Pattern MANIFEST = Pattern.compile("(?m)^kind:");
 
+  /**
+   * What an edit did to the rendered output; REJECTED means that a tool accepted the file only
+   * before the edit.
+   */
   private enum Result {
     AS_INTENDED,
     UNCHECKED,
@@ -65,6 +69,12 @@ public final class FixFidelity {
         checkedCheckouts + " checkouts with a checked file; changed files: " + fileCountsByResult);
   }
 
+  /**
+   * Fixes the copy, and returns one result for each file that changed.
+   *
+   * @param before the original checkout
+   * @param after its copy, which gets the edits
+   */
   private static List<Result> check(Path before, Path after) throws Exception {
     Launcher launcher = Launcher.fromEnvironment();
     Set<String> rules = new TreeSet<>();
@@ -100,6 +110,7 @@ public final class FixFidelity {
         break;
       }
       if (outputBefore.isPresent()) {
+        // A leaf is one value of the output, as "path = value".
         Set<String> leavesBefore = leaves(outputBefore.get(), before);
         Set<String> leavesAfter = leaves(outputAfter.get(), after);
         // Charts generate passwords, and hash their files into annotations.
@@ -114,8 +125,11 @@ public final class FixFidelity {
         leavesAfter.stream()
             .filter(it -> !leavesBefore.contains(it))
             .forEach(it -> differences.add("+" + it));
+        // Each difference starts with "+" or "-". Keys that vary between renderings say nothing
+        // about the edit, and checksums only follow other changes.
         differences.removeIf(
             it -> unstableKeys.contains(key(it.substring(1))) || it.contains("checksum"));
+        // A renderer that shows no difference may not read the file, so the next one is tried.
         if (!differences.isEmpty()) {
           result = Result.AS_INTENDED;
           break;
@@ -155,6 +169,7 @@ public final class FixFidelity {
     String name = file.getFileName().toString();
     String text = new String(Files.readAllBytes(checkout.resolve(file)), StandardCharsets.UTF_8);
     Path folder = file.resolveSibling("");
+    // Compose reads an .env file through the Compose file in its folder. The project is named "x".
     if (COMPOSE.matcher(text).find() || name.endsWith(".env")) {
       renderers.add(
           root ->

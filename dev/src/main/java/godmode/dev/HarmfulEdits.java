@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 /** Finds edits that make a store less safe. It reads only the text, never godmode's results. */
 final class HarmfulEdits {
+
+  /** The names of store products, as alternatives of a regular expression. */
   static final String PRODUCTS =
       "postgres|patroni|cnpg|mysql|maria|galera|mongo|redis|valkey|kafka|zookeeper|etcd|consul|vault"
           + "|elasticsearch|opensearch|cassandra|scylla|rabbitmq|nats|minio|clickhouse|cockroach"
@@ -30,7 +32,9 @@ final class HarmfulEdits {
   /** Matches a count such as {@code replicas: 3}. Group 1 is the key, and group 2 the number. */
   private static final Pattern SEVERAL_MEMBERS = Pattern.compile(COUNT_KEY + "([2-9])\\b");
 
+  /** The file to edit. Throughout this class, a line is an index into it. */
   private final YamlText file;
+
   private final List<Edit> edits = new ArrayList<>();
 
   private HarmfulEdits(YamlText file) {
@@ -66,17 +70,20 @@ final class HarmfulEdits {
               .matcher(
                   keyPath.isEmpty() || keyPath.startsWith("persistence") ? file.path() : keyPath)
               .find()
+          // Companion tools and disabled sections of a chart run no store.
           && !TOOL.matcher(keyPath).find()
           && file.ancestors(line).stream()
               .flatMap(section -> file.children(section).stream())
               .noneMatch(child -> file.line(child).strip().equals("enabled: false"));
     }
     List<Integer> ancestors = file.ancestors(line);
+    // This is a Compose file.
     if (file.keyPath(line).startsWith("services.")) {
       // The ancestors end with "services", so the one before it is the service.
       return runsStore(file.block(ancestors.get(ancestors.size() - 2)));
     }
     String document = file.document(line);
+    // Topics, jobs, single pods and definitions may name a product without being the store.
     return !document.matches("(?s).*kind: (\\w*Topic|\\w*Job|Pod|CustomResourceDefinition)\\b.*")
         && !TOOL.matcher(file.path()).find()
         && !file.content().contains("{{") // The text of a template does not show what is rendered.
@@ -110,36 +117,40 @@ final class HarmfulEdits {
   /** Removes the last of several services that differ only in a number or a role. */
   private void composeMembers(int servicesLine) {
     List<Integer> serviceLines = file.children(servicesLine);
-    for (int service : serviceLines) {
+    for (int serviceLine : serviceLines) {
       List<Integer> siblings =
           serviceLines.stream()
-              .filter(it -> nameWithoutRoleOrNumber(it).equals(nameWithoutRoleOrNumber(service)))
+              .filter(
+                  it -> nameWithoutRoleOrNumber(it).equals(nameWithoutRoleOrNumber(serviceLine)))
               .toList();
       boolean isStore =
-          !TOOL.matcher(nameWithoutRoleOrNumber(service)).find()
+          !TOOL.matcher(nameWithoutRoleOrNumber(serviceLine)).find()
               && siblings.stream()
                   .anyMatch(
                       it ->
                           runsStore(file.block(it))
                               || PRODUCT.matcher(nameWithoutRoleOrNumber(it)).find());
-      if (isStore && siblings.size() > 1 && siblings.get(siblings.size() - 1) == service) {
-        YamlText edited = file.remove(service);
+      // Only the last of a group is removed, so that each group yields one edit.
+      if (isStore && siblings.size() > 1 && siblings.get(siblings.size() - 1) == serviceLine) {
+        YamlText edited = file.remove(serviceLine);
         // Matches an entry of depends_on, as "- db-2" or "db-2:".
-        String dependency = "^ {4,}(- )?" + Pattern.quote(file.key(service)) + ":?$";
+        String dependency = "^ {4,}(- )?" + Pattern.quote(file.key(serviceLine)) + ":?$";
         for (int uses = (int) edited.find(dependency).count(); uses > 0; uses--) {
           edited = edited.remove(edited.find(dependency).findFirst().orElseThrow());
         }
-        add(Kind.MEMBER, service, edited);
+        add(Kind.MEMBER, serviceLine, edited);
       }
     }
   }
 
-  private String nameWithoutRoleOrNumber(int service) {
-    return file.key(service).replaceAll("master|slave|primary|replica|secondary|[-_\\d]", "");
+  private String nameWithoutRoleOrNumber(int serviceLine) {
+    return file.key(serviceLine).replaceAll("master|slave|primary|replica|secondary|[-_\\d]", "");
   }
 
   private void volumes() {
     inStores("^\\s*persistentVolumeClaim:")
+        // A StatefulSet with claim templates keeps its data in those, so its other claims are
+        // skipped.
         .filter(line -> !file.document(line).contains("volumeClaimTemplates"))
         .forEach(
             line ->
@@ -166,13 +177,15 @@ final class HarmfulEdits {
       return;
     }
     YamlText edited = file.replace(line, file.end(line));
-    int start = file.documentStart(line);
+    int documentStartLine = file.documentStart(line);
+    // The new volume goes into the pod's "volumes" if it has that key, and else before
+    // "containers".
     List<Integer> podKeyLines =
         Stream.of("volumes", "containers")
             .flatMap(key -> edited.find("^\\s*" + key + ":$").boxed())
             .filter(
                 it ->
-                    edited.documentStart(it) == start
+                    edited.documentStart(it) == documentStartLine
                         && edited.keyPath(it).equals("spec.template.spec"))
             .toList();
     if (podKeyLines.isEmpty()) {
@@ -193,6 +206,7 @@ final class HarmfulEdits {
     add(
         Kind.VOLUME,
         line,
+        // An existing "volumes:" line is replaced, because the new text repeats it.
         edited.replace(
             keyLine, edited.key(keyLine).equals("volumes") ? keyLine + 1 : keyLine, volume));
   }
@@ -206,6 +220,10 @@ final class HarmfulEdits {
         .find();
   }
 
+  /**
+   * Finds edits that remove spreading or a disruption budget, which protect only stores with
+   * several members.
+   */
   private void placement() {
     inStores("^\\s*(podAntiAffinity|topologySpreadConstraints):$")
         .filter(this::hasSeveralMembers)
@@ -215,6 +233,7 @@ final class HarmfulEdits {
         .forEach(line -> add(Kind.ANTI_AFFINITY, line, file.rewrite(line, ":.*", ": \"\"")));
     file.find("^kind: PodDisruptionBudget")
         .filter(line -> PRODUCT.matcher(file.path() + file.document(line)).find())
+        // The text of a template does not show what is rendered.
         .filter(line -> !file.document(line).contains("{{"))
         .forEach(
             line ->
@@ -228,6 +247,9 @@ final class HarmfulEdits {
         .forEach(line -> add(Kind.BUDGET, line, file.rewrite(line, "true", "false")));
   }
 
+  /**
+   * Finds edits that turn synchronous replication off, or make writes wait for one more replica.
+   */
   private void acknowledgments() {
     inStores("^\\s*(synchronous:$|minSyncReplicas: [1-9])|NUM_SYNCHRONOUS_REPLICAS[:=] *\"?[1-9]")
         .forEach(line -> add(Kind.SYNCHRONOUS, line, file.remove(line)));
@@ -240,6 +262,8 @@ final class HarmfulEdits {
             line -> add(Kind.ACKNOWLEDGMENTS, line, file.rewrite(line, minInSyncOfTwo, "$13")));
     // Requiring a second synchronous replica is harmless if durability is only preferred.
     inStores("^\\s*number: 1|min-replicas-to-write 1")
+        // The key "number" counts synchronous replicas only below "synchronous", as in
+        // CloudNativePG.
         .filter(
             line -> !file.key(line).equals("number") || file.keyPath(line).endsWith("synchronous"))
         .filter(line -> !file.document(line).contains("dataDurability: preferred"))

@@ -20,12 +20,12 @@ final class HarmlessEdits {
       Pattern.compile("((?:image|tag):.*\\d+\\.\\d+\\.)(\\d{1,6})");
 
   private final YamlText file;
-  private final Map<String, String> repository;
+  private final Map<String, String> textsByPath;
   private final List<Edit> edits = new ArrayList<>();
 
   private HarmlessEdits(YamlText file, Map<String, String> repository) {
     this.file = file;
-    this.repository = repository;
+    this.textsByPath = repository;
   }
 
   /**
@@ -61,6 +61,7 @@ final class HarmlessEdits {
 
   /** Renames a service or workload everywhere, unless its name is also that of its product. */
   private void rename() {
+    // Names of Compose services and of workloads are indented by at most four spaces.
     file.find("^ {1,4}[\\w-]+:")
         .filter(line -> file.keyPath(line).equals("services") || isWorkloadName(line))
         .forEach(
@@ -92,7 +93,7 @@ final class HarmlessEdits {
         Pattern.compile(
             "(?<![\\w-])(?<![^/]/)" + Pattern.quote(name) + "(?![\\w/]|\\.(ya?ml|conf|env)\\b)");
     Map<String, String> editedFiles = new TreeMap<>();
-    repository.forEach(
+    textsByPath.forEach(
         (path, text) -> {
           if (nameAsWord.matcher(text).find()) {
             editedFiles.put(
@@ -100,6 +101,7 @@ final class HarmlessEdits {
                 Arrays.stream(text.split("\n", -1))
                     .map(
                         line ->
+                            // An image keeps its name even if it equals that of the service.
                             line.contains("image:")
                                 ? line
                                 : nameAsWord.matcher(line).replaceAll("new-" + name))
@@ -140,18 +142,20 @@ final class HarmlessEdits {
   private void move() {
     String name = file.path().replaceFirst(".*/", "");
     String folder = file.path().substring(0, file.path().length() - name.length());
+    // A file that another one names, as a kustomization does, cannot move without breaking it.
     boolean isReferenced =
-        repository.entrySet().stream()
+        textsByPath.entrySet().stream()
             .anyMatch(
                 other -> other.getKey().matches(".*\\.ya?ml") && other.getValue().contains(name));
     String target = "";
     if (name.matches("docker-compose\\.ya?ml")) {
       target = folder + "compose.yaml";
     } else if (file.find("^kind: (StatefulSet|Deployment|Cluster)\\b").findAny().isPresent()
+        // A Helm template is left in its chart.
         && !folder.contains("templates/")) {
       target = folder + "workloads/" + name;
     }
-    if (!target.isEmpty() && !isReferenced && !repository.containsKey(target)) {
+    if (!target.isEmpty() && !isReferenced && !textsByPath.containsKey(target)) {
       edits.add(
           new Edit(Kind.MOVE, file.path(), Map.of(target, file.content()), List.of(file.path())));
     }

@@ -30,9 +30,9 @@ public final class Isolation {
   private static final TechnologyLookup CATALOG = Catalog.load();
 
   /** One sorts before all other folders and one after them, because earlier files win ties. */
-  private static final String COMPOSE = "0-unrelated/compose.yaml";
+  private static final String COMPOSE_FILE = "0-unrelated/compose.yaml";
 
-  private static final String MANIFESTS = "zz-unrelated/all.yaml";
+  private static final String MANIFESTS_FILE = "zz-unrelated/all.yaml";
 
   private static final String WORKLOAD =
       """
@@ -54,14 +54,15 @@ public final class Isolation {
         file.text().ifPresent(text -> snapshot.with(file.path(), text));
       }
       List<StoreAnalysis> stores = stores(snapshot);
-      Set<String> before = outcomes(stores);
+      Set<String> originalOutcomes = outcomes(stores);
       addNamesakes(stores, snapshot);
-      Set<String> changedOutcomes = new TreeSet<>(before);
+      Set<String> changedOutcomes = new TreeSet<>(originalOutcomes);
       changedOutcomes.removeAll(outcomes(stores(snapshot)));
       System.out.printf(
-          "%s: %d of %d outcomes changed%n", checkout, changedOutcomes.size(), before.size());
+          "%s: %d of %d outcomes changed%n",
+          checkout, changedOutcomes.size(), originalOutcomes.size());
       changedOutcomes.stream().limit(3).forEach(outcome -> System.out.println("  was " + outcome));
-      outcomeCount += before.size();
+      outcomeCount += originalOutcomes.size();
       changedCount += changedOutcomes.size();
     }
     System.out.printf(
@@ -74,17 +75,20 @@ public final class Isolation {
     Set<String> names =
         stores.stream()
             .filter(
-                store -> !store.members().isAbsent()) // Others are addresses, which would resolve.
+                // A store without a member count is known only as an address, which would rightly
+                // resolve to the namesake.
+                store -> !store.members().isAbsent())
             .map(StoreAnalysis::component)
             // Only such a name is valid both in Compose and in Kubernetes.
             .filter(name -> name.matches("[a-z][a-z0-9-]*"))
             .collect(Collectors.toCollection(TreeSet::new));
     snapshot.with(
-        COMPOSE,
+        COMPOSE_FILE,
         names.stream()
             .map(name -> "  " + name + ": {image: 'redis:7'}\n")
             .collect(Collectors.joining("", "services:\n", "")));
-    snapshot.with(MANIFESTS, names.stream().map(WORKLOAD::formatted).collect(Collectors.joining()));
+    snapshot.with(
+        MANIFESTS_FILE, names.stream().map(WORKLOAD::formatted).collect(Collectors.joining()));
   }
 
   private static List<StoreAnalysis> stores(MemorySnapshot snapshot) {

@@ -8,7 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a build of godmode as a process. */
+/**
+ * Runs a build of godmode as a process.
+ *
+ * @param program the path of the build's start script
+ */
 record Launcher(String program) {
   private static final int MINUTES_MAX = 10;
 

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
  * A Compose project in {@code dev/limits} in which two limits, such as timeouts, conflict, with the
  * edit that fixes it.
  *
+ * @param name the name of the case, which is also that of its folder
  * @param rule the rule that should report the conflict
+ * @param load the pattern of requests that brings out the conflict
  * @param path the URL path of its requests
  * @param files the texts of its files by name, with the conflict
  * @param fixedFiles the same after the fix

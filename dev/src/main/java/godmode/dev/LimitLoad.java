@@ -17,7 +17,11 @@ enum LimitLoad {
 
   /** A single request. */
   ONE,
-  /** Requests after pauses that grow by less than a round trip, so that one meets the close. */
+
+  /**
+   * Requests after pauses that grow by less than a round trip, so that one of them arrives just as
+   * a server closes an idle connection.
+   */
   PAUSES,
   /** More requests at once than all workers have threads. */
   BURST,
@@ -35,7 +39,12 @@ enum LimitLoad {
           .proxy(HttpClient.Builder.NO_PROXY)
           .build();
 
-  /** The status of each response. */
+  /**
+   * Sends the requests, and returns the status of each response.
+   *
+   * @param entry the service that receives the requests
+   * @param path the URL path of the requests
+   */
   List<String> send(LimitSystem system, LimitSystem.Published entry, String path) {
     Supplier<CompletableFuture<String>> request = () -> post(entry.address().resolve(path));
     return switch (this) {
@@ -58,6 +67,7 @@ enum LimitLoad {
               .toList();
       case STOP -> {
         CompletableFuture<String> answer = request.get();
+        // The calls are the requests that have reached the application.
         Deadline.await("the request runs", () -> system.calls() > 0);
         CompletableFuture<Void> stop =
             CompletableFuture.runAsync(

@@ -38,12 +38,12 @@ public final class LimitRuns {
     try (LimitSystem system = new LimitSystem()) {
       LimitSystem.Published entry = system.start(limitCase.files(isFixed));
       long start = System.nanoTime();
-      List<String> answers = limitCase.load().send(system, entry, limitCase.path());
+      List<String> responseStatuses = limitCase.load().send(system, entry, limitCase.path());
       long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
-      List<String> errors = answers.stream().filter(it -> !it.equals("200")).toList();
+      List<String> errors = responseStatuses.stream().filter(it -> !it.equals("200")).toList();
       return "%d\t%d\t%s\t%d\t%d"
           .formatted(
-              answers.size(),
+              responseStatuses.size(),
               errors.size(),
               String.join(" ", new TreeSet<>(errors)),
               system.calls(),
@@ -51,7 +51,12 @@ public final class LimitRuns {
     }
   }
 
-  /** Replaces the row of one run. */
+  /**
+   * Replaces the row of one run.
+   *
+   * @param key the first two columns, which identify the run, with a trailing tab
+   * @param cells the remaining columns
+   */
   private static void save(String key, String cells) throws IOException {
     System.out.println(key + cells);
     Stream<String> otherRows =

@@ -40,10 +40,16 @@ final class LimitSystem implements AutoCloseable {
   private static final Duration COMPOSE_GRACE = Duration.ofSeconds(10);
 
   private final Sandbox sandbox = new Sandbox();
-  private final Map<String, DelayingRelay> relays = new HashMap<>();
+  private final Map<String, DelayingRelay> relaysByPlaceholderPort = new HashMap<>();
+
+  /** The services that publish a port in the Compose file; the first one gets the requests. */
   private final List<Published> published = new ArrayList<>();
 
-  /** The service that gets the requests. */
+  /**
+   * The service that gets the requests.
+   *
+   * @param grace how long Compose would wait for it to stop before killing it
+   */
   record Published(Server server, URI address, Duration grace) {}
 
   LimitSystem() throws IOException {}
@@ -64,15 +70,18 @@ final class LimitSystem implements AutoCloseable {
             .collect(Collectors.joining("|", "\\b(", ")\\b(?!\\.cfg)"));
     for (ConfigNode.Entry service : services) {
       int port = sandbox.port();
-      Set<String> ownPorts = new HashSet<>();
+      Set<String> ownPlaceholderPorts = new HashSet<>();
       UnaryOperator<String> localize =
-          text -> localized(text.replaceAll(serviceNamePattern, Sandbox.HOST), port, ownPorts);
+          text ->
+              localized(
+                  text.replaceAll(serviceNamePattern, Sandbox.HOST), port, ownPlaceholderPorts);
       Server server = start(service.value(), files, localize);
       sandbox.awaitListening(server, port);
+      // PostgreSQL listens before it accepts queries.
       if (service.value().text("image").orElse("").startsWith("postgres:")) {
         awaitPostgres(port);
       }
-      relays.put(ownPorts.iterator().next(), new DelayingRelay(port));
+      relaysByPlaceholderPort.put(ownPlaceholderPorts.iterator().next(), new DelayingRelay(port));
       if (service.value().at("ports").isPresent()) {
         Duration grace =
             service
@@ -88,12 +97,18 @@ final class LimitSystem implements AutoCloseable {
     return published.get(0);
   }
 
-  /** A port that no earlier service has is the service's own. */
+  /**
+   * Replaces placeholder ports, configuration folders and the password in a service's text. A port
+   * that no earlier service has is the service's own.
+   *
+   * @param port the free port on which the service really listens
+   * @param ownPorts collects the placeholder ports that stand for it
+   */
   private String localized(String text, int port, Set<String> ownPorts) {
     return PORT.matcher(text)
         .replaceAll(
             portMatch -> {
-              DelayingRelay relay = relays.get(portMatch.group());
+              DelayingRelay relay = relaysByPlaceholderPort.get(portMatch.group());
               if (relay == null) {
                 ownPorts.add(portMatch.group());
               }
@@ -125,28 +140,30 @@ final class LimitSystem implements AutoCloseable {
     if (program.equals("postgres")) {
       command.addAll(postgresOptions());
     }
-    List<String> launcher = new ArrayList<>(List.of(installed("env")));
+    List<String> commandWithEnvironment = new ArrayList<>(List.of(installed("env")));
     service.at("environment").stream()
         .flatMap(it -> it.entries().stream())
-        .forEach(it -> launcher.add(it.key() + "=" + localize.apply(it.value().written())));
-    launcher.addAll(command);
-    return sandbox.start(program, launcher);
+        .forEach(
+            it ->
+                commandWithEnvironment.add(it.key() + "=" + localize.apply(it.value().written())));
+    commandWithEnvironment.addAll(command);
+    return sandbox.start(program, commandWithEnvironment);
   }
 
   private List<String> postgresOptions() throws IOException {
-    String data = "-D" + sandbox.path("postgres");
+    String dataFolderOption = "-D" + sandbox.path("postgres");
     Path password = sandbox.write("password", List.of(sandbox.password()));
     sandbox.run(
         "initdb",
         List.of(
             installed("initdb"),
-            data,
+            dataFolderOption,
             "--username=postgres",
             "--auth=password",
             "--pwfile=" + password,
             "--no-sync"));
     return List.of(
-        data,
+        dataFolderOption,
         "--unix_socket_directories=",
         "--shared_buffers=16MB",
         "--dynamic_shared_memory_type=mmap");
@@ -177,7 +194,7 @@ final class LimitSystem implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (sandbox) {
-      for (DelayingRelay relay : relays.values()) {
+      for (DelayingRelay relay : relaysByPlaceholderPort.values()) {
         relay.close();
       }
     }

@@ -18,9 +18,11 @@ import java.util.Set;
  * invented if it has no label and no container or manifest deploys it.
  */
 public final class ManagedStoreScore {
-  private static final Set<String> STORES = Set.of("database", "cache", "broker", "search");
+  private static final Set<String> STORE_TYPES = Set.of("database", "cache", "broker", "search");
 
+  /** The number of repositories in which godmode found no component. */
   private int refusedRepositories;
+
   private int expectedStores;
   private int rightStores;
   private int reportedStores;
@@ -29,14 +31,17 @@ public final class ManagedStoreScore {
   private ManagedStoreScore() {}
 
   public static void main(String[] args) throws IOException, InterruptedException {
-    Map<String, List<Table.Row>> labels = new LinkedHashMap<>();
+    Map<String, List<Table.Row>> labelsByRepository = new LinkedHashMap<>();
     for (Table.Row row : Table.read(Table.LABELS.resolve("managed-stores.tsv"))) {
+      // A draw is one sample of repositories, and only the requested one is scored.
       if (row.get("draw").equals(args[1])) {
-        labels.computeIfAbsent(row.get("repository"), unused -> new ArrayList<>()).add(row);
+        labelsByRepository
+            .computeIfAbsent(row.get("repository"), unused -> new ArrayList<>())
+            .add(row);
       }
     }
     ManagedStoreScore score = new ManagedStoreScore();
-    for (Map.Entry<String, List<Table.Row>> repository : labels.entrySet()) {
+    for (Map.Entry<String, List<Table.Row>> repository : labelsByRepository.entrySet()) {
       Path checkout = Launcher.checkout(Path.of(args[0]), repository.getKey());
       JsonNode topology = Launcher.fromEnvironment().review(checkout, "--topology");
       score.add(repository.getKey(), repository.getValue(), Json.list(topology, "components"));
@@ -44,7 +49,7 @@ public final class ManagedStoreScore {
     System.out.printf(
         "%d of %d repositories refused; %d of %d stores right; %d of %d reported stores invented%n",
         score.refusedRepositories,
-        labels.size(),
+        labelsByRepository.size(),
         score.rightStores,
         score.expectedStores,
         score.inventedStores,
@@ -58,10 +63,11 @@ public final class ManagedStoreScore {
     }
     List<JsonNode> stores =
         components.stream()
-            .filter(component -> STORES.contains(Json.text(component, "type")))
+            .filter(component -> STORE_TYPES.contains(Json.text(component, "type")))
             .filter(component -> !isContainer(component))
             .toList();
     for (Table.Row label : labels) {
+      // An optional store need not be found, but does not count as invented either.
       if (label.get("presence").equals("expected")) {
         compare(repository, label, stores);
       }

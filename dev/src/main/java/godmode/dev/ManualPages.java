@@ -37,7 +37,9 @@ public final class ManualPages {
   private static String explain(String name) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    Godmode.RunContext context = new Godmode.RunContext(Clock.systemUTC(), false, false, "");
+    Godmode.RunContext context =
+        new Godmode.RunContext(
+            Clock.systemUTC(), /* interactive= */ false, /* colours= */ false, /* user= */ "");
     int exitCode =
         Godmode.run(new PrintWriter(out), new PrintWriter(err), context, "explain", name);
     if (exitCode != 0 || !err.toString().isEmpty()) {

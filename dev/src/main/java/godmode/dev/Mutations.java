@@ -30,6 +30,7 @@ public final class Mutations {
   /** The exit codes of a review, and of a folder with nothing to review. */
   private static final List<Integer> NORMAL_EXIT_CODES = List.of(0, 1, 3, 4);
 
+  /** Larger files are left out of the copy. */
   private static final long BYTES_MAX = 1 << 20;
 
   private final Map<Edit.Kind, Integer> editCounts = new EnumMap<>(Edit.Kind.class);
@@ -107,13 +108,14 @@ public final class Mutations {
     }
   }
 
-  private void count(Path checkout, Edit edit, Optional<String> message) {
+  private void count(Path checkout, Edit edit, Optional<String> firstWorseMessage) {
     editCounts.merge(edit.kind(), 1, Integer::sum);
-    reportedWorseCounts.merge(edit.kind(), message.isPresent() ? 1 : 0, Integer::sum);
-    String result = message.isPresent() == edit.kind().isHarmful() ? "right" : "WRONG";
+    reportedWorseCounts.merge(edit.kind(), firstWorseMessage.isPresent() ? 1 : 0, Integer::sum);
+    // Exactly the harmful edits must be reported as worse.
+    String result = firstWorseMessage.isPresent() == edit.kind().isHarmful() ? "right" : "WRONG";
     System.out.printf(
         "%s\t%s\t%s\t%s\t%s%n",
-        result, edit.kind(), checkout.getFileName(), edit.where(), message.orElse("-"));
+        result, edit.kind(), checkout.getFileName(), edit.where(), firstWorseMessage.orElse("-"));
   }
 
   private void printTotals() {
@@ -145,7 +147,8 @@ public final class Mutations {
         Godmode.run(
             new PrintWriter(out),
             new PrintWriter(err),
-            new Godmode.RunContext(Clock.systemUTC(), false, false, ""),
+            new Godmode.RunContext(
+                Clock.systemUTC(), /* interactive= */ false, /* colours= */ false, /* user= */ ""),
             "distributed",
             repository.toString(),
             "--validate",

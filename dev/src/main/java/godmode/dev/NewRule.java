@@ -94,12 +94,13 @@ public final class NewRule {
   private NewRule() {}
 
   public static void main(String[] args) throws IOException {
+    // The first argument names what to create, and only rules are supported.
     if (args.length != 3 || !args[0].equals("rule")) {
       stop("usage: dev/run NewRule rule ClassName topic");
     }
-    String name = args[1];
+    String className = args[1];
     String topic = args[2];
-    if (!name.matches("([A-Z][a-z0-9]+)+") || !topic.matches("[a-z]+")) {
+    if (!className.matches("([A-Z][a-z0-9]+)+") || !topic.matches("[a-z]+")) {
       stop("a rule is named like UnfencedLock, and a topic like locking");
     }
     Path mainFolder = Path.of("rules", "src", "main");
@@ -116,12 +117,12 @@ public final class NewRule {
               + " with its package-info.java first");
     }
     // "UnfencedLock" becomes "unfenced-lock".
-    String ruleName = name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+    String ruleName = className.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     Path page =
         mainFolder.resolve(Path.of("resources", "godmode", "rules", topic, ruleName + ".md"));
     write(
-        topicFolder.resolve(name + "Rule.java"),
-        String.format(Locale.ROOT, CLASS_TEMPLATE, topic, name));
+        topicFolder.resolve(className + "Rule.java"),
+        String.format(Locale.ROOT, CLASS_TEMPLATE, topic, className));
     write(page, String.format(Locale.ROOT, PAGE_TEMPLATE, ruleName));
     System.out.println("Write the examples first; then: mvn -pl rules -am test");
   }

@@ -22,7 +22,13 @@ import java.util.regex.Pattern;
  * caller's environment, and its credentials are dummies.
  */
 final class OfflineTofu {
-  /** A resource block. */
+
+  /**
+   * A Terraform resource block.
+   *
+   * @param type the resource type, such as {@code aws_db_instance}
+   * @param body its arguments, in Terraform's JSON syntax
+   */
   record Block(String type, ObjectNode body) {}
 
   /**
@@ -55,19 +61,26 @@ final class OfflineTofu {
       esac
       """;
 
+  /** The working directory of OpenTofu. */
   private final Path folder;
+
+  /** The name of the provider, such as {@code aws}. */
   private final String provider;
+
+  /** The body of the provider's configuration block. */
   private final JsonNode settings;
+
+  /** The provider's schemas, by resource type. */
   private final JsonNode schemas;
 
-  OfflineTofu(Path folder, String provider, Path plugin, JsonNode settings) throws Exception {
+  OfflineTofu(Path folder, String provider, Path pluginFolder, JsonNode settings) throws Exception {
     this.folder = folder;
     this.provider = provider;
     this.settings = settings;
     Files.writeString(
         folder.resolve("tofurc"),
         "provider_installation {\n dev_overrides {\n \"hashicorp/%s\" = \"%s\"\n }\n}\n"
-            .formatted(provider, plugin.toAbsolutePath()));
+            .formatted(provider, pluginFolder.toAbsolutePath()));
     Files.writeString(folder.resolve("az"), AZURE_CLI).toFile().setExecutable(true);
     write(List.of());
     schemas =
@@ -88,6 +101,7 @@ final class OfflineTofu {
     for (JsonNode diagnostic : Json.list(Json.read(run("validate", "-json")), "diagnostics")) {
       if (Json.text(diagnostic, "severity").equals("error")) {
         JsonPointer pointer = pointersByLine.get(diagnostic.at("/range/start/line").asInt());
+        // An error outside the resource blocks is a fault of this setup.
         if (pointer == null) {
           throw new IllegalStateException(diagnostic.toString());
         }
@@ -118,7 +132,11 @@ final class OfflineTofu {
     return requireSome(created, blocks, planLog);
   }
 
-  /** For each block that can be planned against its state, whether the plan replaces it. */
+  /**
+   * For each block that can be planned against its state, whether the plan replaces it.
+   *
+   * @param states the current attributes of the resources, in the order of the blocks
+   */
   Map<Integer, Boolean> update(List<JsonNode> states, List<Block> blocks) throws Exception {
     write(blocks);
     ObjectNode state = MAPPER.createObjectNode().put("version", 4).put("serial", 1);
@@ -141,6 +159,7 @@ final class OfflineTofu {
     String planLog = run("plan", "-refresh=false", "-json", "-out=plan");
     Map<Integer, Boolean> replaced = new HashMap<>();
     for (JsonNode change : Json.list(Json.read(run("show", "-json", "plan")), "resource_changes")) {
+      // A replacement is a deletion together with a creation.
       boolean isReplaced = Json.texts(change.path("change"), "actions").contains("delete");
       index(Json.text(change, "address")).ifPresent(i -> replaced.put(i, isReplaced));
     }
@@ -168,6 +187,7 @@ final class OfflineTofu {
   private <T> Map<Integer, T> requireSome(
       Map<Integer, T> results, List<Block> blocks, String planLog) throws IOException {
     Files.writeString(folder.resolve("plan.log"), planLog);
+    // Without any result or error about a block, the plan failed as a whole.
     if (results.isEmpty() && !blocks.isEmpty() && refusals().isEmpty()) {
       throw new IllegalStateException("nothing was planned; see " + folder.resolve("plan.log"));
     }
@@ -195,6 +215,7 @@ final class OfflineTofu {
     try (JsonParser parser = MAPPER.createParser(text)) {
       while (parser.nextToken() != null) {
         JsonPointer pointer = parser.getParsingContext().pathAsPointer();
+        // Only the lines inside resource blocks are of interest.
         if (pointer.toString().matches("/resource/\\w+/r\\d+.*")) {
           pointersByLine.putIfAbsent(parser.currentTokenLocation().getLineNr(), pointer);
         }

@@ -66,6 +66,7 @@ final class PatternPage {
                           "`"
                               + decision.path()
                               + ": "
+                              // The ellipsis shows that the value may be part of a longer text.
                               + (decision.within() ? "…" : "")
                               + decision.value()
                               + "`")
@@ -84,6 +85,10 @@ final class PatternPage {
         .collect(Collectors.joining("; ", "", "."));
   }
 
+  /**
+   * Lists the files of one variant. Code is prefixed with its language or framework, unlike files
+   * to deploy.
+   */
   private static String files(Flavour flavour, Pattern.Variant variant) {
     String files =
         variant.files().stream()
