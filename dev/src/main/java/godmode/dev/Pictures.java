@@ -17,16 +17,21 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Pictures {
   static final Path FOLDER = Path.of("docs/images");
+
+  /** The file name of the picture of the terminal output. */
   static final String TERMINAL = "failures.svg";
+
+  /** The file name of the screenshot of the HTML report. */
   private static final String REPORT = "report.png";
+
   private static final String SAMPLE = "samples/tickets";
-  private static final int SECONDS_MAX = 120;
+  private static final int CHROMIUM_TIMEOUT_SECONDS = 120;
 
   /**
    * Shows the unchanged report in a frame, and does what a reader would: it selects the fault "a
    * node fails" and scrolls to the diagram. The report's own policy allows no added script.
    */
-  private static final String VIEWER =
+  private static final String VIEWER_HTML =
       """
       <!doctype html>
       <style>
@@ -61,22 +66,29 @@ public final class Pictures {
         printed("failures", root.resolve(SAMPLE).toString(), "--color=always"));
   }
 
+  /** Runs godmode with these arguments, and returns its standard output. */
   private static String printed(String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Godmode.RunContext context =
-        new Godmode.RunContext(Clock.systemUTC(), false, false, "", TerminalPicture.COLUMNS, false);
+        new Godmode.RunContext(
+            Clock.systemUTC(),
+            /* interactive= */ false,
+            /* colours= */ false,
+            /* user= */ "",
+            TerminalPicture.COLUMNS,
+            /* automated= */ false);
     if (Godmode.run(new PrintWriter(out), new PrintWriter(err), context, arguments) != 0) {
       throw new IllegalStateException("godmode " + String.join(" ", arguments) + " failed: " + err);
     }
     return out.toString();
   }
 
-  private static void screenshot(String report, Path picture)
+  private static void screenshot(String reportHtml, Path picture)
       throws IOException, InterruptedException {
     Path folder = Files.createDirectories(Path.of("dev/target/pictures").toAbsolutePath());
-    Files.writeString(folder.resolve("report.html"), report);
-    Path viewer = Files.writeString(folder.resolve("viewer.html"), VIEWER);
+    Files.writeString(folder.resolve("report.html"), reportHtml);
+    Path viewer = Files.writeString(folder.resolve("viewer.html"), VIEWER_HTML);
     Path log = folder.resolve("chromium.log");
     List<String> command =
         new ArrayList<>(
@@ -100,7 +112,8 @@ public final class Pictures {
     }
     Process chromium =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    if (!chromium.waitFor(SECONDS_MAX, TimeUnit.SECONDS) || chromium.exitValue() != 0) {
+    if (!chromium.waitFor(CHROMIUM_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        || chromium.exitValue() != 0) {
       chromium.destroy();
       throw new IOException("Chromium took no screenshot; see " + log);
     }

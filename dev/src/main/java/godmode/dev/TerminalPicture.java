@@ -20,7 +20,10 @@ final class TerminalPicture {
   private static final int LINE_HEIGHT = 17;
   private static final int PADDING = 16;
 
-  /** Text between the escape sequence of a style and the one that resets it. */
+  /**
+   * Matches styled text up to the escape sequence that resets the style; group 1 is the ANSI code,
+   * and group 2 the text.
+   */
   private static final Pattern STYLED = Pattern.compile("\u001b\\[([\\d;]+)m(.*?)\u001b\\[0m");
 
   /** The SVG attributes for each ANSI code that the reports use. */

@@ -6,8 +6,6 @@ import java.util.Locale;
 public enum Verdict {
 
   /** The harm occurred, and not with the fix. For a fault: the servers did what was predicted. */
-
-  /** The harm occurred, and not with the fix. For a fault: the servers did what was predicted. */
   REPRODUCED,
 
   /** The harm did not occur. For a fault: the servers did something other than predicted. */
