@@ -93,8 +93,7 @@ final class ClosingMessages {
     }
     ExitReason exit = outcome.reason();
     // The exit code is explained unless the list of outdated files above is its only cause. A
-    // reason
-    // that a full report would show, such as findings, is not visible here.
+    // reason that a full report would show, such as findings, is not visible here.
     if (exit.code() != 0 && (stale.isEmpty() || exit.shown())) {
       text.append("Exit code ")
           .append(exit.code())

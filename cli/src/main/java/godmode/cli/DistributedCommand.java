@@ -140,10 +140,8 @@ class DistributedCommand implements Callable<Integer> {
     boolean isDesignRun =
         sections.stream().anyMatch(ReviewSection::isDesigned) || sections.isEmpty();
     // Questions need a run that may change the design, a free standard input, no option that
-    // forbids
-    // them, and output that no program parses. With --plain the answers can be piped, so no
-    // terminal
-    // is needed.
+    // forbids them, and output that no program parses. With --plain the answers can be piped, so no
+    // terminal is needed.
     boolean isInteractive =
         isDesignRun
             && !fileOptions.isCheck()

@@ -48,8 +48,7 @@ public final class CloudFormationReplacements {
     for (JsonNode resource : Json.list(schema.path("resource"), "entities")) {
       String type = Json.text(resource, "cloudFormationType");
       // Only types that the catalog lists as holding data matter. The package marks every property
-      // of
-      // SAM's types (AWS::Serverless), which CloudFormation itself never sees.
+      // of SAM's types (AWS::Serverless), which CloudFormation itself never sees.
       if (dataHolderTypes.contains('"' + type + '"')
           && !type.matches("AWS::(Serverless|SNS)::.*")) {
         table.add(type + "\t", resource, /* depth= */ 1);
@@ -111,8 +110,7 @@ public final class CloudFormationReplacements {
         rows.add(prefix + entry.getKey() + "\t" + changes + "\t" + meaningIfUnset(property));
       } else if (depth < DEPTH_MAX && type.has("reference")) {
         // Only a nested object, which has a "reference", is entered. Items of lists come and go in
-        // place,
-        // which a change of their properties would hide.
+        // place, which a change of their properties would hide.
         JsonNode definition = definitions.getOrDefault(type.at("/reference/$ref").asText(), type);
         add(prefix + entry.getKey() + ".", definition, depth + 1);
       }

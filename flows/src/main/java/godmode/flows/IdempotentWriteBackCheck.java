@@ -43,9 +43,9 @@ public final class IdempotentWriteBackCheck {
       List<AstNode> callerArguments =
           i == 0 ? List.of() : write.callSites().get(i - 1).call().arguments();
       // A method reference, as in send(order, this::mark), is traced as a call whose unknown
-      // arguments
-      // are literals without text. With such a second argument the row cannot be followed further,
-      // and a new row is unlikely, so it counts as loaded unless this method constructs it.
+      // arguments are literals without text. With such a second argument the row cannot be followed
+      // further, and a new row is unlikely, so it counts as loaded unless this method constructs
+      // it.
       if (!isInsert
           && rowArguments.size() == 1
           && callerArguments.size() == 2

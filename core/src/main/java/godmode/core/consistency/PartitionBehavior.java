@@ -68,8 +68,8 @@ public enum PartitionBehavior {
       return UNREPLICATED;
     }
     // Two families need no computed outcome: a serverless store shows no members to compute it
-    // from,
-    // and one with in-sync replicas, such as Kafka, elects its leader however many replicas it has.
+    // from, and one with in-sync replicas, such as Kafka, elects its leader however many replicas
+    // it has.
     boolean isBehaviorKnown =
         replication.family().is(SERVERLESS)
             || replication.family().is(IN_SYNC_REPLICAS)

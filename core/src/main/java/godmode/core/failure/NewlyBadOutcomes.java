@@ -74,9 +74,8 @@ final class NewlyBadOutcomes {
               after.facts()));
     }
     // Before the change, a restart can have been inapplicable only because a provider kept the
-    // data,
-    // so a loss in a restart is a new risk to data. For other faults, nothing showed that the store
-    // survived them, so the change counts only as a smaller safety margin.
+    // data, so a loss in a restart is a new risk to data. For other faults, nothing showed that the
+    // store survived them, so the change counts only as a smaller safety margin.
     Stake stake = losesAllData && after.fault() == Fault.RESTART ? Stake.DATA : Stake.MARGIN;
     // The topic identifies the kind of difference, such as "restart-loss".
     String topic = after.fault() + (losesAllData ? "-loss" : "");

@@ -277,8 +277,7 @@ final class Placement {
     }
     Share byZone = inOneZone();
     // A node lies in one zone, so it holds no more than that zone. The zone's reason is kept,
-    // because
-    // the result is unknown if the number of zones is.
+    // because the result is unknown if the number of zones is.
     return byZone.worst() < byNode.worst() ? new Share(1, byZone.worst(), byZone.reason()) : byNode;
   }
 
@@ -311,8 +310,7 @@ final class Placement {
               : groupSize;
       if (!zones.isKnown()) {
         // With an unknown number of zones, a known even spread is assumed to have at least two.
-        // That is
-        // not assumed if a setting that godmode does not model decides the number.
+        // That is not assumed if a setting that godmode does not model decides the number.
         return new Share(
             1,
             constraint.isKnown() && !zones.isUnmodelled() ? ceilDiv(spreadCount, 2) : groupSize,

@@ -78,9 +78,8 @@ public final class Quorum {
     }
     DerivedValue<ReplicationFamily> family = store.replication().family();
     // A product whose members vote needs a quorum unless it runs as a primary with replicas. For
-    // other
-    // products, a file must show the use of consensus, because some that can vote, such as Vault,
-    // often leave their data to another store instead.
+    // other products, a file must show the use of consensus, because some that can vote, such as
+    // Vault, often leave their data to another store instead.
     return facts.has(Trait.MEMBERS_VOTE)
         ? !family.is(PRIMARY_REPLICA)
         : family.is(CONSENSUS) && !family.evidence().isEmpty();

@@ -60,8 +60,7 @@ public record Replication(
   /** Whether some item cannot be read after the loss of this many of its copies. */
   DerivedValue<Boolean> isUnreadableWithout(int lostCopies) {
     // Two cases need no read quorum, which may be unknown: an item with enough copies left for a
-    // write
-    // can also be read, and an item without any copy cannot.
+    // write can also be read, and an item without any copy cannot.
     if (spareCopies().matches(spare -> lostCopies <= spare)
         || copies.matches(copyCount -> lostCopies >= copyCount)) {
       return copies.map(copyCount -> lostCopies >= copyCount);

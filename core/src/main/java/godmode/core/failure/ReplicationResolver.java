@@ -119,9 +119,8 @@ final class ReplicationResolver {
     DerivedValue<ReplicationFamily> productFamily = facts.get(Attributes.REPLICATION_FAMILY);
     DerivedValue<ReplicationStyle> style = facts.get(Attributes.REPLICATION_STYLE);
     // The style that the user has declared decides in three cases: the family is unknown; the
-    // product
-    // does not replicate, but the user (not a default) says that it does; or no file confirms the
-    // product's default of unreplicated shards.
+    // product does not replicate, but the user (not a default) says that it does; or no file
+    // confirms the product's default of unreplicated shards.
     boolean isStyleDecisive =
         !productFamily.isKnown()
             || (productFamily.is(SINGLE_NODE) && !isVendorDefault(style))
@@ -148,8 +147,7 @@ final class ReplicationResolver {
       return constant(SINGLE_NODE);
     }
     // Instances that keep separate data or do not know each other are unrelated single nodes.
-    // Missing
-    // peer settings prove nothing for a product that can discover its peers without them.
+    // Missing peer settings prove nothing for a product that can discover its peers without them.
     if (separateData.is(true) || (joined.is(false) && !facts.has(ClusteringTrait.JOINS_UNSEEN))) {
       return (separateData.is(true) ? separateData : joined).map(unrelated -> SINGLE_NODE);
     }
@@ -430,8 +428,7 @@ final class ReplicationResolver {
             return constant(1);
           }
           // A primary may wait for a standby while it has one, and go on alone when it has none; a
-          // sloppy
-          // quorum does likewise. Normally, such a write therefore has at least two copies.
+          // sloppy quorum does likewise. Normally, such a write therefore has at least two copies.
           return family.is(PRIMARY_REPLICA) || facts.has(Trait.SLOPPY_QUORUM)
               ? copiesNeeded.map(neededCount -> Math.max(2, neededCount))
               : copiesNeeded;
@@ -440,8 +437,7 @@ final class ReplicationResolver {
 
   private DerivedValue<Boolean> automaticFailover() {
     // The snapshot trait identifies Redis and its forks. If no file states how this store fails
-    // over,
-    // Sentinels whose target was not found may be watching it.
+    // over, Sentinels whose target was not found may be watching it.
     if (facts.has(Trait.SNAPSHOTS)
         && family.is(PRIMARY_REPLICA)
         && facts.get(Attributes.FAILOVER).isAbsent()
@@ -491,8 +487,7 @@ final class ReplicationResolver {
       return weakAcknowledgment().map(acknowledgment -> false);
     }
     // A member that is alone cannot acknowledge a write that needs a second copy. A consensus store
-    // is
-    // left to the check below, where an explicit setting can override its default.
+    // is left to the check below, where an explicit setting can override its default.
     if (copiesNeeded.matches(neededCount -> neededCount > 1) && !family.is(CONSENSUS)) {
       return copiesNeeded.map(neededCount -> true);
     }

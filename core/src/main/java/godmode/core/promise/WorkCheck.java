@@ -200,8 +200,7 @@ final class WorkCheck {
     List<String> stores =
         behavior.needs().stream()
             // The work succeeds without an optional store, so it is not kept there. Nor is it kept
-            // in a
-            // cache, or in an internal store, such as one for a broker's metadata or for logs.
+            // in a cache, or in an internal store, such as one for a broker's metadata or for logs.
             .filter(it -> it.effect() != ComponentNeed.Effect.DEGRADED)
             .flatMap(it -> design.cluster(it.component()).stream())
             .filter(

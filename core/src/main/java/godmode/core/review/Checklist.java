@@ -98,8 +98,7 @@ final class Checklist {
           rules(waiting));
     }
     // Other rules may pass, but this item is unanswered while the user has stated for no function
-    // what
-    // failures may do to it.
+    // what failures may do to it.
     if (item == ChecklistItem.OPERATION_CONSISTENCY && lacksPromise(judgements)) {
       return new ChecklistRow(
           item,

@@ -43,8 +43,7 @@ record FieldEffects(Verdicts verdicts) {
 
   private void judge(FieldChange change, String resourceLabel, Deletion.Fate fateIfReplaced) {
     // A change cannot be judged if its old or new value is unknown. Unpredictable changes, which
-    // can
-    // alter anything, are reported by Transitions whether or not their values are known.
+    // can alter anything, are reported by Transitions whether or not their values are known.
     if (!change.isKnown() && change.rule().behavior() != FieldRule.Behavior.UNPREDICTABLE) {
       verdicts.cannotJudge(
           change.name() + " may change, and the files do not show both values", change.at());

@@ -40,8 +40,7 @@ record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
     int countBefore = orZero(relevantCount(before, loss));
     int countAfter = orZero(remaining(loss));
     // A cluster that is scaled to zero is stopped on purpose, and comes back as it was. A count of
-    // 0
-    // can also be unknown, and one that does not shrink means that nothing is removed.
+    // 0 can also be unknown, and one that does not shrink means that nothing is removed.
     if (orZero(after.members()) == 0 || countAfter == 0 || countAfter >= countBefore) {
       return Truth.NO;
     }
@@ -61,8 +60,7 @@ record MemberLoss(StoreAnalysis before, StoreAnalysis after) {
                   .isPresent());
       case COPIES ->
           // Data is certainly affected if more members are removed than copies of an item may fail.
-          // With
-          // fewer, the result depends on where the copies are and who moved them.
+          // With fewer, the result depends on where the copies are and who moved them.
           before
                   .replication()
                   .spareCopies()

@@ -127,10 +127,8 @@ record ServerChange(Server before, Server after) {
     boolean comparesVersions =
         rule.from().versions().isPresent() && rule.to().versions().isPresent();
     // A step is a condition on how the version moves, such as "raises the major version"; isAny()
-    // means
-    // that the rule has none. A step needs two different versions of one program, and two ranges
-    // need
-    // a change of version.
+    // means that the rule has none. A step needs two different versions of one program, and two
+    // ranges need a change of version.
     if ((!rule.step().isAny() && (!isSameProgram || isSameVersion))
         || (comparesVersions && isSameVersion)) {
       return Truth.NO;

@@ -66,8 +66,7 @@ final class ServerEffects {
       return;
     }
     // FOLDER is the data directory's path within its volume, and is unset if it is on none. Such
-    // data
-    // does not outlive the container, whatever else changes.
+    // data does not outlive the container, whatever else changes.
     if (change.before().value(Server.FOLDER).equals(FieldValue.UNSET)) {
       return;
     }

@@ -81,8 +81,7 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
       judgeWhatStays(pair.before(), pair.after(), verdicts);
       servers.judge(pair.before(), pair.after(), verdicts);
       // The transitions of a pair count only if both sides are the same, comparable deployment.
-      // Without
-      // transitions there is nothing to doubt.
+      // Without transitions there is nothing to doubt.
       if (!pairTransitions.isEmpty() && getsFirstEnvironment(pair.before(), pair.after())) {
         verdicts.cannotJudge(
             "it now has the values of an environment, which may be a second deployment",

@@ -103,8 +103,7 @@ final class InterviewAgenda {
     return decision.isGate()
         || sections.isEmpty()
         // Both list items of the review's checklist: those that a section covers, and those that
-        // wait
-        // for the decision.
+        // wait for the decision.
         || sections.stream()
             .anyMatch(section -> section.items().stream().anyMatch(decision.items()::contains));
   }
@@ -266,8 +265,7 @@ final class InterviewAgenda {
                             .containsAll(consequences.options().get(i).values().entrySet()))
             .boxed()
             // A stricter option includes all values of the option that keeps today's behavior, so
-            // the
-            // largest match is the chosen one.
+            // the largest match is the chosen one.
             .max(Comparator.comparingInt(i -> consequences.options().get(i).values().size()))
             .orElse(consequences.proposed());
     // After a contradiction, the options are dropped, so that the fields are asked one by one.

@@ -77,8 +77,7 @@ public final class RepliesToRecordValues {
     for (String recordPath : field.paths()) {
       recordValues.put(recordPath, value.text());
       // A reason is not a decision and gets no note. "consensus.because" is the exception, because
-      // it
-      // is asked as a decision of its own.
+      // it is asked as a decision of its own.
       if (!recordPath.endsWith(".because") || recordPath.startsWith("consensus.")) {
         notes.put(
             recordPath,

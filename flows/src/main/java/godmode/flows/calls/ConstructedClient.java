@@ -29,8 +29,7 @@ record ConstructedClient(ClientLibrary library, TracedMethod in, AstNode code) {
   static List<ConstructedClient> in(ParsedRepository repository, JavaType type) {
     return AstNodeContext.in(type, ClientLibrary::mayMake).stream()
         // A RestTemplate whose getMessageConverters() is called at once is only created to get its
-        // body
-        // readers, and then discarded.
+        // body readers, and then discarded.
         .filter(
             site ->
                 !site.method()

@@ -115,8 +115,7 @@ public final class EntryNeedsDetector implements Detector {
         // address.
         areTargetsKnown &= usedTarget.isAddressed() || usedTarget.kind() != UsedTarget.Kind.SERVICE;
         // Only a use that may fail the work counts. The edge types are ordered by harm, and end
-        // with
-        // UNKNOWN and WAITS.
+        // with UNKNOWN and WAITS.
         if (usedTarget.type().compareTo(EdgeType.UNKNOWN) >= 0
             && usedTarget.isAddressed()
             && reportedTargets.add(usedTarget.target())) {

@@ -154,8 +154,7 @@ final class HttpEndpoints {
             // The id of a module is a prefix, a colon and its folder.
             .map(host -> names.owner(host).map(id -> id.replaceFirst(".*?:", "")).orElse(host));
     // Without a host, only a declarative client is matched: in a library, it gets its target from
-    // its
-    // users, so any module with exactly that path matches. One segment is too common for that.
+    // its users, so any module with exactly that path matches. One segment is too common for that.
     Stream<Endpoint> candidates =
         folder.isPresent()
             ? endpointsByFolder.getOrDefault(folder.get(), List.of()).stream()

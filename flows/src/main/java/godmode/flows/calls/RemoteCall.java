@@ -95,9 +95,8 @@ record RemoteCall(TracedMethod in, CallSite site) {
     List<TracedMethod> callers = in.callers();
     boolean hasLimitAnnotation = isLimitedByAnnotation(in);
     // A self-invocation bypasses the proxy that applies the annotation. So with the annotation,
-    // only
-    // callers in the same class need a limit of their own. Without it, all callers do, and there
-    // must be one.
+    // only callers in the same class need a limit of their own. Without it, all callers do, and
+    // there must be one.
     return setsTimeLimit(in)
         || ((hasLimitAnnotation || !callers.isEmpty())
             && callers.stream()

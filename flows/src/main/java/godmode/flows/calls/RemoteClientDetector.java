@@ -79,8 +79,8 @@ public final class RemoteClientDetector extends JavaCodeDetector {
     ClientUsageFinder usage = new ClientUsageFinder(client);
     List<RemoteCall> calls = usage.calls();
     // A library may be the only user of a bean or its parts, and set limits that are not seen. That
-    // is
-    // so if the bean only contains the client, or if the client allows a timeout for each request.
+    // is so if the bean only contains the client, or if the client allows a timeout for each
+    // request.
     boolean mayBeUsedByLibrary =
         client.in().method().has("Bean")
             && (!client.isReturned() || client.library().is("per-request"));
@@ -122,8 +122,7 @@ public final class RemoteClientDetector extends JavaCodeDetector {
     TracedMethod method = request.in();
     AstNode lastArgument = request.code().last();
     // A third argument is taken for the timeout. A second one may be a body instead, so it must
-    // look
-    // like a time.
+    // look like a time.
     boolean hasTimeout =
         request.code().arguments().size() > 2
             || (request.code().arguments().size() == 2

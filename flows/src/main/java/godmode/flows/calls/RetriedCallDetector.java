@@ -71,8 +71,7 @@ public final class RetriedCallDetector extends JavaCodeDetector {
 
   private static Stream<Retried> retried(TracedMethod method) {
     // A failed transaction is rolled back before the next attempt. A request that looks like a
-    // write is
-    // harmless if the method that sends it declares itself read-only.
+    // write is harmless if the method that sends it declares itself read-only.
     Predicate<TracedSideEffect> harmlessInMethod =
         effect ->
             effect.effect().changesDatabase()
@@ -137,8 +136,7 @@ public final class RetriedCallDetector extends JavaCodeDetector {
       CallSite callOnPath = effect.callSites().get(i);
       boolean isInCallee = i > 0;
       // In the retrying method, only the retried calls matter, and in a callee all do. Later calls
-      // do
-      // not count if they handle a failure, only log, or lie in another branch.
+      // do not count if they handle a failure, only log, or lie in another branch.
       isLast =
           method.callSites().stream()
               .skip(method.callSites().indexOf(callOnPath) + 1L)

@@ -41,8 +41,7 @@ final class IdempotentTasks {
     }
     // A database write is repeatable if it deletes, checks its row count, is versioned, or inserts
     // only what is absent. The row count proves nothing for an "always-one" write, such as an
-    // insert
-    // or updateById, which changes one row even when it is repeated.
+    // insert or updateById, which changes one row even when it is repeated.
     return effect.anyCallSite(site -> site.call().calls(deletingMethods))
         || (!call.calls(WORDS.pattern("always-one"))
             && effect.anyCallSite(IdempotentTasks::checksRowCount))
@@ -78,9 +77,8 @@ final class IdempotentTasks {
     List<TracedMethod> path = job.path(traced);
     List<String> methodNames = path.stream().map(method -> method.method().name()).toList();
     // "alive" matches heartbeats, "sessions" logins, "instance" values such as the own host name,
-    // and
-    // "own-sources" reads of a local queue or folder. A subscription ("listening") counts only in a
-    // callee, because a scheduled method polls once per tick, even if it is named watch.
+    // and "own-sources" reads of a local queue or folder. A subscription ("listening") counts only
+    // in a callee, because a scheduled method polls once per tick, even if it is named watch.
     return methodNames.stream().anyMatch(name -> WORDS.matches("alive", name))
         || traced.callSite().call().calls(WORDS.pattern("alive"))
         || methodNames.stream().skip(1).anyMatch(name -> WORDS.has("listening", name))

@@ -27,8 +27,7 @@ public final class LockAndTransactionOrderDetector extends JavaCodeDetector {
         method.tracedEffects().isEmpty() ? Stream.empty() : DistributedLock.in(method);
     return locks
         // KEY is the name of a lock that is a plain Redis key. Such a key may merely mark
-        // something, and
-        // then protects no transaction.
+        // something, and then protects no transaction.
         .filter(lock -> !lock.name().equals(DistributedLock.KEY))
         .flatMap(this::lockedWrite)
         .limit(1);

@@ -48,8 +48,7 @@ final class RedisLockKeys {
   static boolean takes(TracedMethod method, CallSite callSite) {
     // The result must decide something (USED), as that of an attempt to lock does. A method named
     // like the command sets whatever key its caller passes. The third test is a cheap filter for
-    // the
-    // last one: the call sets the key, or runs code of the repository, which may do so.
+    // the last one: the call sets the key, or runs code of the repository, which may do so.
     return callSite.is(CallSite.Context.USED)
         && !SET_IF_ABSENT_METHODS.contains(method.method().name())
         && (sets(method, callSite) || !callSite.targets().isEmpty())

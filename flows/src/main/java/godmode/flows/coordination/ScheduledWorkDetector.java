@@ -82,8 +82,7 @@ public final class ScheduledWorkDetector extends JavaCodeDetector {
     Optional<AnnotationUse> schedule = scheduleAnnotation(method);
     if (schedule.isPresent()) {
       // Quarkus runs its own schedules through Quartz if that is present, so the clustered job
-      // store
-      // guards them too.
+      // store guards them too.
       return work(
           method, schedule.get().at(), quartz.store().filter(unused -> isOfQuarkus(method.type())));
     }

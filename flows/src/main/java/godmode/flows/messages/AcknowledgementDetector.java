@@ -45,9 +45,8 @@ public final class AcknowledgementDetector extends JavaCodeDetector {
     boolean isListener = described.consumer().listener().isPresent();
     List<Handler.Effect> effects = described.effects().stream().map(TracedEffect::effect).toList();
     // The first fact of such a flow is when it acknowledges. ALWAYS with RETURNS means that the
-    // code
-    // catches a failure and returns, so that the library acknowledges. That is reported only if the
-    // work is more than sending further messages.
+    // code catches a failure and returns, so that the library acknowledges. That is reported only
+    // if the work is more than sending further messages.
     if (flow.facts().get(0).value() == MessageAckTiming.ALWAYS
         && described.afterFailure().ending() == Ending.RETURNS) {
       return isListener

@@ -87,8 +87,7 @@ public final class ConsumerDescription {
     if (handOff.isPresent() && handOff.get().work().isEmpty()) {
       List<CodeFlowStep> steps = handOff.get().steps();
       // The whole message is handed off. WORK stands for code that was not recognized, and would
-      // not
-      // count beside known effects, so it is then recorded as a call.
+      // not count beside known effects, so it is then recorded as a call.
       EffectKind kind = isWorkKnown ? EffectKind.CALL : EffectKind.WORK;
       effects.add(0, TracedEffect.of(kind, method, steps.get(0).at(), steps).handedOff(steps));
     } else if (!isWorkKnown) {

@@ -124,8 +124,7 @@ final class Functions {
                   ? unknown
                   : renderer.evaluated(arguments.get(0), arguments.get(1)));
       // Charts test for "{{" to decide whether to call tpl. The known text answers that test,
-      // because
-      // an unknown part stays unknown whether or not it is rendered as a template.
+      // because an unknown part stays unknown whether or not it is rendered as a template.
       case "contains" ->
           arguments.get(0).equals("{{") && arguments.get(1) instanceof String text
               ? Optional.of(text.contains("{{"))

@@ -58,8 +58,8 @@ public final class HastyElectionRule implements Rule.OfCluster {
     Duration interval = facts.require(heartbeat);
     Duration timeout = facts.require(electionTimeout);
     // The other product with these timeouts is Patroni, whose leader holds a lease. There, the
-    // interval
-    // is the time for which a leader tries to renew it, and the timeout is the length of the lease.
+    // interval is the time for which a leader tries to renew it, and the timeout is the length of
+    // the lease.
     return cluster.runs("etcd")
         ? judgeEtcd(cluster, interval, timeout)
         : LeaderLease.judge(cluster, interval, timeout, facts);

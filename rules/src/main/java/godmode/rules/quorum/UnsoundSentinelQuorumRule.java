@@ -59,8 +59,8 @@ public final class UnsoundSentinelQuorumRule implements Rule.OfCluster {
       return tooFew(redis, sentinelCount, design);
     }
     // If the failure model already knows that no Sentinel can be spared, as when one is configured
-    // to
-    // need all others, its number of votes is used. Otherwise, the configured quorum must be known.
+    // to need all others, its number of votes is used. Otherwise, the configured quorum must be
+    // known.
     boolean needsAllSentinels = replication.spareVoters().is(0);
     return judgeQuorum(
         redis,

@@ -48,8 +48,7 @@ public final class TopicWithoutSpareRule implements Rule.OfChannel {
     Fact<Integer> brokerReplicas = broker.fact(Attributes.REPLICATION_FACTOR);
     if (topicReplicas.isAbsent() && brokerReplicas.isAbsent()) {
       // Images and providers ship other defaults than Kafka's own, so none is assumed. Requiring
-      // the
-      // absent fact ends the judgment as undecided.
+      // the absent fact ends the judgment as undecided.
       facts.requireAll(brokerReplicas);
     }
     StoreAnalysis store = StoreVariants.ofTopic(design, topic);

@@ -95,8 +95,7 @@ final class Summary {
         // A loss of messages that is only possible is too weak for the opening.
         .filter(it -> it.damage() != Risk.Damage.LOST_MESSAGES || it.certain())
         // Damages after LOST_MESSAGES, such as duplicates, always count. A loss counts only in a
-        // store
-        // whose data cannot be made again, or in one that a function needs.
+        // store whose data cannot be made again, or in one that a function needs.
         .filter(
             risk ->
                 risk.damage().compareTo(Risk.Damage.LOST_MESSAGES) > 0

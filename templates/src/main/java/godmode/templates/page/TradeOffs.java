@@ -127,8 +127,7 @@ final class TradeOffs {
     return function.tradeOff().caller() == TradeOff.Caller.WAITS
         && function.tradeOff().awaited().stream()
             // An uncertain need rests only on an address. A need "for tokens" does not count
-            // either: services
-            // cache the keys of a token issuer, so requests do not wait for it.
+            // either: services cache the keys of a token issuer, so requests do not wait for it.
             .filter(it -> it.certain() && !it.isForTokens())
             .flatMap(it -> page.design().cluster(it.component()).stream())
             .anyMatch(store -> !COPIES_AND_QUEUES.contains(store.type()));

@@ -91,9 +91,7 @@ final class ComponentsText {
         widest(
             topology.components().stream()
                 // A component that is only known by its address may have a long host name, which
-                // must
-                // not widen the column. Stores count all the same.
-                // not widen the column.
+                // must not widen the column. Stores count all the same. not widen the column.
                 .filter(
                     candidate ->
                         candidate.presence() != ExistenceEvidenceKind.ADDRESSED

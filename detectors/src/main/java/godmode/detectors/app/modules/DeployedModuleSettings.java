@@ -73,8 +73,7 @@ public final class DeployedModuleSettings {
             .map(ComposeBuild::context)
             .flatMap(ConfigNode::text)
             // The empty path is the root of the repository. A context with a colon is a URL, such
-            // as that
-            // of a Git repository.
+            // as that of a Git repository.
             .filter(folder -> !folder.isEmpty() && !folder.contains(":"))
             .ifPresent(
                 folder -> {

@@ -80,8 +80,7 @@ public final class ModulesDetector implements Detector {
     ModulesMountedIntoContainers.report(repository, id(), sink);
     for (Module module : modules.startable()) {
       // If several Kubernetes workloads run different folders of the module, they are the
-      // components,
-      // and the module itself is none.
+      // components, and the module itself is none.
       if (ContainersBuiltFromModule.of(repository).isSplit(module)) {
         continue;
       }

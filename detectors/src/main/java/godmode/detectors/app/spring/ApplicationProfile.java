@@ -155,8 +155,7 @@ record ApplicationProfile(
             address.localPorts().stream()
                 .flatMap(port -> around.ports().owner(port, module.folder(), environment).stream())
                 // An id that starts with "path:" is a module of the repository. It is left out,
-                // because a
-                // module shows its own technology, by which the fallback below finds it.
+                // because a module shows its own technology, by which the fallback below finds it.
                 .filter(owner -> !owner.startsWith("path:"))
                 .toList();
         targets.addAll(portOwners.isEmpty() ? List.of("tech:" + protocol) : portOwners);

@@ -86,9 +86,8 @@ final class ApplicationProfiles {
     for (String profileName : application.profiles()) {
       Environment environment = Environment.named(profileName);
       // A profile that no deployment activates is an environment of its own, unless its name
-      // denotes one
-      // that already has an entry. The profile "native" only selects the file backend of a config
-      // server.
+      // denotes one that already has an entry. The profile "native" only selects the file backend
+      // of a config server.
       if (!activatedProfiles.contains(profileName)
           && !profileName.equals("native")
           && !coveredEnvironments.contains(environment)

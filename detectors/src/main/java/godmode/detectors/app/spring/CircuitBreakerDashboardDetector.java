@@ -45,8 +45,7 @@ public final class CircuitBreakerDashboardDetector implements Detector {
   @Override
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     // A configuration with a base only comes from a Spring profile that no deployment activates,
-    // and
-    // is left out.
+    // and is left out.
     List<ApplicationProfile> profiles =
         ApplicationProfiles.of(repository).stream()
             .filter(profile -> profile.base().isEmpty())

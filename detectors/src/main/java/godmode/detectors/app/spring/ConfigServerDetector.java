@@ -108,8 +108,8 @@ public final class ConfigServerDetector implements Detector {
     boolean hasAddress =
         hasImport || !profile.configuration().list("spring.cloud.config.uri").isEmpty();
     // The client library then uses its default address, or gets one from the deployment. A profile
-    // with
-    // a base holds only what differs from the default configuration, which already reports this.
+    // with a base holds only what differs from the default configuration, which already reports
+    // this.
     if (!hasAddress && profile.base().isEmpty()) {
       profile.module().dependencies().stream()
           .filter(dependency -> CLIENT_DEPENDENCY.matcher(dependency.coordinate()).matches())

@@ -136,8 +136,7 @@ public final class DiscoveryDetector implements Detector {
     boolean hasAddress = !profile.configuration().below("eureka.client.service-url.").isEmpty();
     // The client library then uses its default address, or gets one from the deployment; a registry
     // itself needs none. A profile with a base holds only what differs from the default
-    // configuration,
-    // which already reports this.
+    // configuration, which already reports this.
     if (!hasAddress && !isServer && profile.base().isEmpty()) {
       profile
           .module()

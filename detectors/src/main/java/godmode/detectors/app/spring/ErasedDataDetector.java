@@ -68,8 +68,7 @@ public final class ErasedDataDetector implements Detector {
       }
       Module module = profile.module();
       // If some configuration of the module erases its data, one that keeps it must say so, to
-      // override
-      // the default configuration.
+      // override the default configuration.
       ActiveProfile.of(profile, profiles, repository)
           .flatMap(active -> erasure(active, repository))
           .or(

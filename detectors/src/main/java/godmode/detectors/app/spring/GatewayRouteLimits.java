@@ -76,8 +76,8 @@ final class GatewayRouteLimits {
       List<Limit> routeLimits = routeProgram.limits(profile.module().id(), section);
       limits.addAll(routeLimits);
       // A route without a response timeout of its own inherits the general one. That is repeated
-      // for
-      // the route's host, so that the timeout of another route to the same host does not hide it.
+      // for the route's host, so that the timeout of another route to the same host does not hide
+      // it.
       generalLimits.stream()
           .filter(
               limit ->

@@ -136,8 +136,7 @@ public final class UnitServerDetector extends UnitDetector {
             .map(RawSetting::value)
             .toList();
     // FOLDER is the data directory relative to its volume, and UNSET if it is on no volume. It
-    // stays
-    // unknown unless the steps below can determine it.
+    // stays unknown unless the steps below can determine it.
     facts.put(Server.FOLDER, FieldValue.unknown(configuredPaths.toString()), unit.image().at());
     // The data directory of an image that is built here is unknown.
     String image = unit.image().isBuilt() ? "" : unit.image().reference();

@@ -89,8 +89,7 @@ public final class ComposeVolumeDetector implements Detector {
             ? RepositoryPath.resolve(project.folder(), source).orElse(source)
             : source;
     // Only a relative folder is DECLARED, that is, known to be created by these files. A variable
-    // can
-    // hold any path, and an absolute one can be a mount or a link with the data.
+    // can hold any path, and an absolute one can be a mount or a link with the data.
     Presence presence = source.startsWith(".") ? Presence.DECLARED : Presence.REFERENCED;
     return Resource.of(
             new ResourceId("folder", /* scope= */ "", path),

@@ -91,8 +91,7 @@ final class ContainerProductIdentifier {
       return ContainerProduct.job(container.at());
     }
     // A Sentinel uses the image of Redis, but coordinates instead of storing data. With another
-    // image,
-    // only a command that starts a Sentinel counts, because a name alone could mislead.
+    // image, only a command that starts a Sentinel counts, because a name alone could mislead.
     if ((product.runs("redis")
             || product.runs("valkey")
             || ServerExecutables.isSentinel(container.words()))

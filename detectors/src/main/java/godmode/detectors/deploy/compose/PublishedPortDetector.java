@@ -30,10 +30,8 @@ public final class PublishedPortDetector implements Detector {
               .limit(MAX_PORTS)
               .forEach(it -> containerSink.stated(port(container, it.target()), it.place()));
           // Without a readable port, a container is still open if its list of ports has items,
-          // which are
-          // then variables, or if it shares the network of the host or another service. 0 stands
-          // for
-          // the unknown port.
+          // which are then variables, or if it shares the network of the host or another service. 0
+          // stands for the unknown port.
           Stream.of("network_mode", "ports")
               .flatMap(key -> container.service().tree().at(key).stream())
               .filter(it -> container.service().ports().isEmpty())

@@ -55,8 +55,7 @@ record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting>
             .map(technology -> new ServerConfigFile(file, technology, settings))
             .toList();
     // A product whose joining setting (one that only a cluster member has, such as "replicaof") is
-    // in
-    // the file wins over one that only has this file name.
+    // in the file wins over one that only has this file name.
     return Stream.concat(
             candidates.stream().filter(server -> server.joining().isPresent()),
             candidates.stream()

@@ -131,8 +131,7 @@ final class PodOrchestration {
         // A drain does not evict the pods of a DaemonSet, so they need no budget.
         isOnEachNode ? Optional.empty() : budget(budgets.selecting(workload)),
         // This says whether a pod may start on another node. One without a controller is not
-        // created
-        // again.
+        // created again.
         !object.kind().equals("Pod") && !isOnEachNode && !choosesNodes(spec.get()));
   }
 

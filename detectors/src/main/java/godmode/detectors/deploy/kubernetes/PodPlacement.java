@@ -355,8 +355,7 @@ final class PodPlacement {
   private Optional<SourceLocation> keptTogether(Predicate<String> isLevel) {
     return items("affinity.podAffinity." + REQUIRED).stream()
         // SELECTED means that the labels of the pods are only guessed from the selectors, so the
-        // affinity
-        // may be to other pods.
+        // affinity may be to other pods.
         .filter(unused -> labels.others() != PodLabels.Others.SELECTED)
         .flatMap(term -> term(SpreadConstraint.PINNED, term).stream())
         .filter(term -> isLevel.test(term.key()) && term.doubt().isEmpty())

@@ -50,8 +50,7 @@ final class PodReplacement {
     String key = toleration.text("key").orElse("");
     boolean isAnyValue = toleration.text("operator").filter("Exists"::equals).isPresent();
     // An empty effect matches all effects, and an empty key with Exists matches all taints. The
-    // taint
-    // of an unreachable node has no value, so a toleration with one does not match it.
+    // taint of an unreachable node has no value, so a toleration with one does not match it.
     return toleration.text("effect").orElse("").matches("|NoExecute")
         && (key.isEmpty() ? isAnyValue : key.equals(UNREACHABLE_TAINT))
         && toleration.text("value").orElse("").isEmpty();

@@ -61,8 +61,7 @@ public final class ThirdPartyChartDetector implements Detector {
       }
       for (ExternalChart chart : unknownCharts.subList(firstNewIndex, unknownCharts.size())) {
         // An add-on of the cluster is no part of the system. A chart is only assumed if nothing but
-        // a
-        // values file suggests it, so it may not exist.
+        // a values file suggests it, so it may not exist.
         if (!UnknownCharts.isAddOn(chart) && !chart.isAssumed()) {
           sink.of(id(), objects.source())
               .stated(new Claim.Omitted(Omission.Kind.CHART, chart.name()), chart.at());

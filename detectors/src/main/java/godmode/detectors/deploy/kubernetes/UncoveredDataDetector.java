@@ -76,8 +76,8 @@ public final class UncoveredDataDetector implements Detector {
   private static boolean isUnknownStore(KubernetesObject object, TechnologyLookup catalog) {
     Optional<ConfigNode> spec = object.root().at("spec");
     // Built-in groups, such as "apps" and "networking.k8s.io", belong to no operator. Resources
-    // without
-    // a spec or of an accessory kind deploy no store, and those in the catalog are analyzed.
+    // without a spec or of an accessory kind deploy no store, and those in the catalog are
+    // analyzed.
     if (!object.group().contains(".")
         || object.group().endsWith(".k8s.io")
         || spec.isEmpty()

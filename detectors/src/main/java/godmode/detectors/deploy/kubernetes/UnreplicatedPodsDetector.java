@@ -57,8 +57,7 @@ public final class UnreplicatedPodsDetector implements Detector {
   private static boolean cannotReplicate(Workload workload) {
     Optional<ConfigNode> spec = PodSpecs.of(workload.object());
     // A mount that is not durable may be a ConfigMap or a Secret that sets up replication. Scripts
-    // in
-    // docker-entrypoint-initdb.d usually just create the schema.
+    // in docker-entrypoint-initdb.d usually just create the schema.
     boolean mayHaveConfigFiles =
         VolumeMount.of(workload).stream()
             .anyMatch(mount -> !mount.isDurable() && !mount.path().contains("initdb"));

@@ -121,8 +121,7 @@ record Workload(
    */
   Optional<VolumeMount> dataMount() {
     // A volume that several pods or workloads share, or that a web server serves, is not the data
-    // of
-    // one member. An emptyDir is never shared, because each pod has its own.
+    // of one member. An emptyDir is never shared, because each pod has its own.
     boolean hasOnePod = replicas().filter(count -> count.value() > 1).isEmpty();
     List<VolumeMount> mounts =
         VolumeMount.of(this).stream()
