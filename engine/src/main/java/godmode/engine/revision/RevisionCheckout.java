@@ -171,7 +171,6 @@ public final class RevisionCheckout implements AutoCloseable {
               + root.toRealPath()
               + " is not in a Git repository; use --baseline instead");
     }
-    // A partial copy needs no installed modules, because it uses those of the work tree.
     // A partial copy needs no installed Terraform modules, because it uses those of the work tree.
     // In a full copy, any folder may be a stack that has some.
     if (Files.isDirectory(root) && unchangedPaths.isEmpty()) {

@@ -185,7 +185,6 @@ record PodGroup(
               .findFirst()
               .orElse(RepositoryPath.name(folder)));
       // The values of a chart need no file name, because the chart's name identifies them.
-      // The values of a chart need no file name, because the chart's name identifies them.
       if (!document.isValues() || document.chart().isEmpty()) {
         String relativePath = document.file().substring(folder.length());
         // Drops the file extension.

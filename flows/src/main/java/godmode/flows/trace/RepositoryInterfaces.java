@@ -72,10 +72,9 @@ public final class RepositoryInterfaces {
       return subtypes.stream().allMatch(JavaType::isInterface)
           && subtypes.stream().anyMatch(subtype -> subtype.has("Mapper"));
     }
-    // If the sizes differ only by the type itself, all its supertypes are in the repository.
-    // A Feign client has methods such as "save" and no implementation too, but it sends HTTP
-    // requests. In the comparison of sizes, the 1 is the type itself: every supertype was found in
-    // the repository.
+    // If the sizes differ only by the type itself, all its supertypes are in the repository. A
+    // Feign client has methods such as "save" and no implementation too, but it sends HTTP
+    // requests.
     return (type.supertypes().isEmpty()
             || (type.name().endsWith("Mapper")
                 && withSupertypes.size() == program.supertypeRefs(type).size() + 1))

@@ -264,7 +264,6 @@ final class Options {
         decidedOptions.add(rule.option());
         // A rule that names no arguments has a fixed value. Any other default counts only if the
         // call has no unreadable options, which might set the value.
-        // The default counts only if no unreadable options may set the value.
         if (rule.from().isEmpty() || sources.stream().noneMatch(Arguments::hasUnknownOptions)) {
           settings.add(
               new Setting(
@@ -443,7 +442,6 @@ final class Options {
     }
     // If the rule has a table of values, a text that it lacks is unknown. Otherwise only switches
     // and keywords such as "at-least-once" are passed on; other text may be a secret.
-    // Only switches and keywords such as "at-least-once" are passed on; other text may be a secret.
     return Optional.of(text)
         .filter(
             it -> rule.values().isEmpty() && it.matches("(?i)true|false|[a-z]+(-[a-z]+)+|manual"))

@@ -37,7 +37,6 @@ final class Setups {
     String libraryTarget = use.call().library().target();
     // If the setups of a message name different brokers, it is only known that some broker is used.
     // A request then keeps the library's default target.
-    // If the setups name different brokers, it is only known that some broker is used.
     if (products.size() > 1 && use.action() != Action.CALL) {
       return "broker";
     }

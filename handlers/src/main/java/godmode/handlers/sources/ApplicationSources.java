@@ -201,7 +201,6 @@ public final class ApplicationSources implements Sources {
         .forEach(roots::add);
     // In Go and C#, a program reaches the files beside it without an import. A C# program may reach
     // any root; another program counts if its own unit holds a root.
-    // In Go and C#, a program reaches the files beside it without an import.
     for (SourceFile file : files.own()) {
       if (files.outline(file).isProgram()
           && (language == Language.CSHARP

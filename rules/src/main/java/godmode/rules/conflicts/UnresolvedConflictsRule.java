@@ -46,7 +46,6 @@ public final class UnresolvedConflictsRule implements Rule.OfCluster {
     }
     // An internal store holds no application data, only a broker's metadata or logs, for example.
     // It needs no decision about partitions, but is judged if the design record has one.
-    // An internal store of another product needs no decision, but is judged if the record has one.
     if (design.internalStoreReason(store).isPresent()
         && store.fact(Attributes.PARTITION).isAbsent()) {
       return notApplicable("%s", design.internalStoreReason(store).orElseThrow());

@@ -72,7 +72,6 @@ final class DistributionApplicability {
         .filter(product -> cluster.type() != ComponentType.BROKER)
         // The quorum must be one of all members ("members") or of the replicas of each item
         // ("copies"), not of a separate group of voters such as Redis Sentinels.
-        // The quorum must be one of members or of replicas, not of a separate group of voters.
         .filter(product -> product.quorum("members").or(() -> product.quorum("copies")).isPresent())
         .flatMap(Technology::consensus)
         .filter(DistributionApplicability::reachesAgreement)

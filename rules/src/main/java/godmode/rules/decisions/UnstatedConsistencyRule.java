@@ -51,7 +51,6 @@ public final class UnstatedConsistencyRule implements Rule.OfOperation {
     // Only linearizability is ruled out by stale reads or by serving both sides of a partition. The
     // data class, such as "orders", names the data that the operation uses; without it, its stores
     // are unknown.
-    // Only linearizability is ruled out by stale reads or by serving both sides of a partition.
     if (level == ConsistencyLevel.LINEARIZABLE && !operation.dataClass().isEmpty()) {
       for (Cluster store : design.clusters()) {
         if (store.dataClass().equals(operation.dataClass())) {

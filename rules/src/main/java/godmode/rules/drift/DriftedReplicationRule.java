@@ -62,8 +62,6 @@ public final class DriftedReplicationRule implements Rule.OfCluster {
                     + " asynchronous, if a failover may lose the latest writes.");
     // Losing more data than the record allows is an error, except in development and on a single
     // host, where the severity of any difference is only INFO.
-    // Losing more data than the record allows is an error, except where a difference is only a
-    // remark.
     return violated(
             losesMore && outdatedSeverity == Severity.WARNING ? Severity.ERROR : outdatedSeverity,
             "%s replicates %sly in the repository but %sly in the design record",

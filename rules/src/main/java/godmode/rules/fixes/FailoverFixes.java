@@ -64,8 +64,6 @@ public final class FailoverFixes {
             : "Set w=majority in the connection string of " + client.source() + ".";
     // Kafka has a spare unless a write is known to need several replicas and none is known to
     // remain beyond those. A MongoDB majority has no spare with an arbiter or with two members.
-    // Kafka needs a replica beyond its minimum. A MongoDB majority has no spare with an arbiter or
-    // with two members.
     boolean hasSpare =
         isKafka
             ? !store.replication().copiesNeeded().matches(needed -> needed > 1)

@@ -73,7 +73,6 @@ public final class LimitFixes {
     }
     // The owner is the component, and the program the software that enforces the limit, such as
     // nginx. A grace period belongs to the workload, and not to the platform that enforces it.
-    // A grace period belongs to the workload, and not to the platform that enforces it.
     String holder = bound.kind() == Limit.Kind.GRACE_PERIOD ? bound.owner() : bound.program();
     String settingValue = bound.spelled(adjustment.amount());
     // A duration without a unit, such as 30000, is followed by its readable form.

@@ -46,7 +46,6 @@ public final class KeepAliveTimeoutTooShortRule implements Rule.OfWorkload {
     boolean isPooled = conflict.type() == Comparison.Type.POOLED_CONNECTION;
     Bound client = conflict.first();
     Bound server = conflict.last();
-    // With equal times, a request has to fall into the moment in which both sides close.
     // With equal times, a request has to fall into the moment in which both sides close. If both
     // are mere defaults as well, the finding is only a remark.
     boolean isRare = client.amount() == server.amount() && client.isDefault() && server.isDefault();

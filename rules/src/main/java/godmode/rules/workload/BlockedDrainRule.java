@@ -59,7 +59,6 @@ public final class BlockedDrainRule implements Rule.OfWorkload {
     // A drain blocked for voters is reported by the rule that also knows their quorum. That rule
     // does not cover these pods if the voters are separate processes, and one or two voters have
     // none to spare.
-    // A drain blocked for voters is reported by the rule that also knows their quorum.
     if (pods > 2 && Quorum.isNeededBy(store) && !store.replication().dedicatedVoters()) {
       return notApplicable("the members of %s vote: see disruption-below-quorum", workload.id());
     }

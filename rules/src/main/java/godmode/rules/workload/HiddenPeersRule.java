@@ -48,7 +48,6 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
     }
     // Replicas of a database wait only for their primary, which is ready alone. Redis Sentinels and
     // members that vote need each other.
-    // Replicas of a database wait only for their primary, which is ready alone.
     if (workload instanceof Cluster
         && workload.fact(Attributes.SENTINELS).isAbsent()
         && !Quorum.isNeededBy(FailureModel.of(design, workload))) {
@@ -72,7 +71,6 @@ public final class HiddenPeersRule implements Rule.OfWorkload {
     Fact<ReadinessDependency> readinessNeeds = workload.fact(Attributes.READINESS_NEEDS);
     // The members deadlock if their probe needs any other member. An unknown probe leaves the rule
     // undecided only if the finding depends on it.
-    // An unknown probe leaves the rule undecided only if the finding depends on it.
     boolean deadlocks =
         !(suffersWithAnyProbe && readinessNeeds.isAbsent())
             && facts.require(readinessNeeds) != ReadinessDependency.ITSELF;

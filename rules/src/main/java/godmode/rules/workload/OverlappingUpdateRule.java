@@ -57,7 +57,6 @@ public final class OverlappingUpdateRule implements Rule.OfWorkload {
       // Members that are separate workloads (listed in members()) are not replicas of one workload
       // that share its claim. The replica count must come from a file or a person, not from a
       // vendor's default.
-      // Members that are separate workloads are not replicas of one workload that share its claim.
       return store.members().size() < 2
               && FactOriginChecks.isWritten(members)
               && facts.any(List.of(members), count -> count > 1)

@@ -65,7 +65,6 @@ public final class SharedNodeRule implements FailureModelRule {
     int memberCount = facts.require(store.members());
     // With in-sync replicas, as in Kafka, each topic or index chooses its own number of replicas,
     // so a default of 1 does not rule them out.
-    // Each topic or index chooses its own number of replicas, whatever the default is.
     if (memberCount < 2
         || (facts.consult(replication.family()) != ReplicationFamily.IN_SYNC_REPLICAS
             && facts.consult(replication.copies()) < 2)) {

@@ -413,7 +413,6 @@ public final class FunctionDiagram {
     // The edge points from a consumer to its queue, but the messages flow the other way. The target
     // is that queue if it stores data, or if the edge was derived from the kind of connection
     // (consuming) alone.
-    // The edge points from a consumer to its queue, but the messages flow the other way.
     if (edge.type() == EdgeType.QUEUED
         && (targetsStore || edge.basis() == Wiring.Basis.CONNECTION)) {
       return Optional.of(new Arrow(edge.target(), edge.source(), Flowchart.Line.GOES_ON));

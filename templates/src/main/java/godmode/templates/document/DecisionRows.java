@@ -44,7 +44,6 @@ final class DecisionRows {
     Decisions.of(review, pathToRoot).stream()
         // The table lists only what people decided themselves, neither proposals nor proposals
         // accepted without a reason. Decisions about data already have their more detailed rows.
-        // Decisions about data already have their more detailed rows.
         .filter(it -> it.isMade() && !it.isUntouched() && !Decisions.isAboutData(it))
         .forEach(
             decision ->

@@ -72,7 +72,6 @@ public final class OpenDecisionsText {
         ? "…"
         : legalValues.stream()
             // The answer "stale-at-most" takes a duration, so it is shown with an example.
-            // This answer takes a duration, so it is shown with an example.
             .map(value -> value.equals(AnswerChoices.STALE) ? "'" + value + " 5s'" : value)
             .collect(Collectors.joining("|"));
   }

@@ -57,7 +57,6 @@ public final class QuestionText {
     Optional<String> function = FunctionQuestions.functionOf(question);
     // If the current behavior is known, it is described first, and the question follows it. The
     // question about experiments uses the same list for warnings, which describe no behavior.
-    // If the current behavior is known, it is described first, and the question follows it.
     boolean isBehaviorFirst =
         !currentBehavior.isEmpty() && question.topic() != QuestionTopic.EXPERIMENTS;
     // A question outside the numbered sequence gets no counter.

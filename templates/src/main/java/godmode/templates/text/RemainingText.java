@@ -150,7 +150,6 @@ final class RemainingText {
     Design design = review.design();
     // The system has functions (what users do, such as placing an order), but the design record
     // requires nothing: it lists no operations, and promises nothing for any function.
-    // The system has functions, but the design record requires nothing of any of them.
     if (!design.functions().isEmpty()
         && design.operations().isEmpty()
         && design.functions().stream().allMatch(it -> it.promise().equals(FunctionPromise.NONE))) {
@@ -194,7 +193,6 @@ final class RemainingText {
     }
     // A part without a name stands for the whole system, and cannot be recorded as reviewed. If no
     // function is known, naming one gives the checks something to apply to.
-    // A part without a name cannot be recorded as reviewed.
     if (review.design().functions().isEmpty()
         && parts.stream().anyMatch(it -> it.name().isEmpty())) {
       step(

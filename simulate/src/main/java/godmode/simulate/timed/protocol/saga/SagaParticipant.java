@@ -97,9 +97,8 @@ public record SagaParticipant(
 
   private State runStep(State state, int from, int saga, Outbox<SagaMessage> outbox) {
     Phase earlierPhase = state.phases.get(saga);
-    // A repeated command is only answered again. A service that does not notice duplicates runs a
-    // completed step twice.
-    // A repeated command is only answered again, unless the mutant runs a completed step twice.
+    // A service that does not notice duplicates runs a completed step twice. A repeated command is
+    // only answered again, unless the mutant runs a completed step twice.
     if (earlierPhase != null && (notices || earlierPhase != Phase.DONE)) {
       outbox.send(
           from, new Answer(saga, /* isDo= */ true, /* isDone= */ earlierPhase != Phase.REFUSED));
