@@ -248,7 +248,7 @@ final class FixCommand implements Callable<Integer> {
       long totalCount, int remainingCount, int withheldCount, int fileCount, boolean isWritten) {
     if (totalCount == 0) {
       return risks
-          ? "No risk has an edit; 'godmode distributed --failures' shows the risks."
+          ? "No risk has an edit; 'godmode failures' shows the risks."
           : "No findings to fix.";
     }
     String noun = risks ? " risk" : " finding";

@@ -10,6 +10,7 @@ import godmode.core.review.Review;
 import godmode.core.review.RunNotice;
 import godmode.core.review.SectionFindingFilter;
 import godmode.core.review.Severity;
+import godmode.core.review.Verdict;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,8 +53,16 @@ record RunOutcome(
     ExitCode code = code();
     // The report itself explains success and blocking findings; other causes are not visible in it.
     boolean isShownInReport =
-        code == ExitCode.OK || (code == ExitCode.FINDINGS && hasBlockingFindings());
+        code == ExitCode.OK
+            ? !isSuccessSurprising()
+            : code == ExitCode.FINDINGS && hasBlockingFindings();
     return new ExitReason(code.value(), why(code), isShownInReport);
+  }
+
+  /** Without its reason, "NEEDS REVISION (1 warning), exit 0" reads like a contradiction. */
+  private boolean isSuccessSurprising() {
+    return review.verdict() == Verdict.NEEDS_REVISION
+        && !gate.newFindings(review.findings()).isEmpty();
   }
 
   private String why(ExitCode code) {
@@ -72,11 +81,17 @@ record RunOutcome(
               ? "files could not be read (--strict)"
               : "required decisions are open";
       default ->
-          (gate.comparison().isPresent() ? "no new findings" : "no findings")
-              + " at or above --fail-on "
-              + level()
+          whyNoFindingFails()
               + (review.open().isEmpty() ? "" : "; open questions do not fail the run");
     };
+  }
+
+  private String whyNoFindingFails() {
+    return gate.failOn().isEmpty()
+        ? "--fail-on is never"
+        : (gate.comparison().isPresent() ? "no new findings" : "no findings")
+            + " at or above --fail-on "
+            + level();
   }
 
   private String level() {

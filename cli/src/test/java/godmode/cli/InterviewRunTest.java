@@ -188,7 +188,7 @@ class InterviewRunTest {
         .containsOnlyOnce("\nVerdict: ")
         .contains("Files written:\n  .godmode/shop.design.yaml\n")
         .contains("  git commit -m \"distributed: shop")
-        .endsWith("  godmode distributed --validate\n");
+        .endsWith("  godmode check\n");
   }
 
   @Test

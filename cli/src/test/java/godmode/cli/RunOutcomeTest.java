@@ -67,7 +67,10 @@ class RunOutcomeTest {
   void the_last_line_gives_the_exit_code_and_its_reason() throws IOException {
     assertThat(shop.validate().out()).endsWith("), exit 1. More: --explain\n");
     assertThat(shop.validate("--fail-on", "never", "--open-questions", "allow").out())
-        .contains("), exit 0.");
+        .containsIgnoringWhitespaces("), exit 0: --fail-on is never");
+    worst("warning");
+    assertThat(shop.validate("--open-questions", "allow").out())
+        .containsIgnoringWhitespaces("), exit 0: no findings at or above --fail-on error");
     worst("info");
     assertThat(shop.validate("--open-questions", "fail").out())
         .contains(", exit 3: required decisions are open");

@@ -37,7 +37,7 @@ final class MethodBodyReader {
   private static final LibraryNames NAMES = LibraryNames.of("values.yaml");
 
   /** The values of arguments that are durations, parts of one, or channel names, by location. */
-  final Map<SourceLocation, StringValue> values = new HashMap<>();
+  final Map<SourceLocation, StringValue> argumentValues = new HashMap<>();
 
   /** The calls, in the order of the file. */
   final List<Invocation> invocations = new ArrayList<>();
@@ -46,7 +46,7 @@ final class MethodBodyReader {
   final List<StringValue> addresses = new ArrayList<>();
 
   /** The types of variables. */
-  final Set<String> types = new TreeSet<>();
+  final Set<String> variableTypes = new TreeSet<>();
 
   private final StringEvaluator evaluator;
 
@@ -64,7 +64,7 @@ final class MethodBodyReader {
   /** Records the type of a variable, and its initializer if that is an address. */
   void variable(Declaration variable, NameBindings names) {
     if (mayConnect) {
-      types.add(JavaNames.outermost(variable.type()));
+      variableTypes.add(JavaNames.outermost(variable.type()));
       Optional.of(text(variable.body(), names))
           .filter(value -> value.text().contains("://"))
           .ifPresent(addresses::add);
@@ -155,11 +155,12 @@ final class MethodBodyReader {
         for (AstNode argument : call.arguments()) {
           evaluator
               .measure(argument, names)
-              .ifPresent(text -> values.put(argument.at(), new StringValue(text, argument.at())));
+              .ifPresent(
+                  text -> argumentValues.put(argument.at(), new StringValue(text, argument.at())));
         }
       } else if (call.calls(QUEUE_DECLARATIONS)
           || (call.is(AstNode.Kind.NEW) && call.type().equals("Queue"))) {
-        call.argument(0).ifPresent(name -> values.put(name.at(), text(name, names)));
+        call.argument(0).ifPresent(name -> argumentValues.put(name.at(), text(name, names)));
       } else if (NAMES.matches(
           "naming-channels", call.is(AstNode.Kind.NEW) ? call.type() : call.text())) {
         // The name of the call suggests messaging, such as send or subscribe.
@@ -176,7 +177,8 @@ final class MethodBodyReader {
           || argument.is(AstNode.Kind.CALL)) {
         evaluator
             .measure(argument, names)
-            .ifPresent(text -> values.put(argument.at(), new StringValue(text, argument.at())));
+            .ifPresent(
+                text -> argumentValues.put(argument.at(), new StringValue(text, argument.at())));
       }
     }
 

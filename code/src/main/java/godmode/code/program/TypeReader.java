@@ -60,7 +60,7 @@ final class TypeReader {
         reportsCalls ? allAnnotations : List.of(),
         bodyReader.invocations,
         bodyReader.addresses,
-        bodyReader.types,
+        bodyReader.variableTypes,
         javaTypes,
         reportsCalls);
   }
@@ -106,7 +106,7 @@ final class TypeReader {
             type.supertypes(),
             fields,
             methods,
-            Collections.unmodifiableMap(bodyReader.values),
+            Collections.unmodifiableMap(bodyReader.argumentValues),
             type.at()));
   }
 

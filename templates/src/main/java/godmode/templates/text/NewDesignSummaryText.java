@@ -39,6 +39,6 @@ public final class NewDesignSummaryText {
     text.paragraph(
         0, "Write Kubernetes manifests for one region, then compare them with the plan:");
     commands.forEach(command -> text.line("  " + command));
-    return text.line("  godmode distributed --validate").toString();
+    return text.line("  godmode check").toString();
   }
 }

@@ -117,7 +117,7 @@ final class RemainingText {
               + ", or accept "
               + (manual.size() == 1 ? "it" : "them")
               + " in .godmode/accepted.yaml",
-          "godmode distributed --validate" + previewOption(manual, request));
+          "godmode check" + previewOption(manual, request));
     }
   }
 

@@ -169,7 +169,7 @@ public final class SessionSummary {
       text.blank().paragraph(0, "Next:");
       text.line("  git add " + String.join(" ", outermost(folders)));
       text.line("  git commit -m " + quoted(commitMessage(review)));
-      text.line("  godmode distributed --validate");
+      text.line("  godmode check");
     }
     return text.toString();
   }

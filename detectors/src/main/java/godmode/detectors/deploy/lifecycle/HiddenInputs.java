@@ -31,13 +31,18 @@ final class HiddenInputs {
    */
   private final Set<String> inputs = new TreeSet<>();
 
+  /**
+   * Starts with the inputs that are hidden for all of these objects.
+   *
+   * @param applier what applies the objects; for Helm, its object has the name of the release
+   */
   HiddenInputs(KubernetesObjects objects, Optional<Applier> applier) {
     String renderedAs = objects.release().map(ChartReference::release).orElse("");
     applier
         // The chart was rendered under another release name than the one that Helm will use.
         .filter(it -> it.tool() == Tool.HELM && !it.object().name().equals(renderedAs))
-        // The name matters if objects were rendered with the wrong one, or if none is written. A
-        // chart without rendered objects is otherwise described under Helm's name directly.
+        // Rendered objects then have the wrong name. If nothing was rendered, ChartResources takes
+        // the name from the applier, which is only a guess if the files name no release.
         .filter(it -> !objects.objects().isEmpty() || renderedAs.isEmpty())
         .ifPresent(it -> add("the name of the release"));
     for (ChartReference release : objects.release().stream().toList()) {
