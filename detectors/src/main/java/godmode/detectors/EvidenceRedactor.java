@@ -10,8 +10,9 @@ import godmode.core.secret.RepositorySecrets;
 import godmode.core.secret.Secrets;
 import godmode.formats.ParallelExecutor;
 import godmode.formats.RepositoryPath;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +25,17 @@ import java.util.stream.Stream;
  * through evidence, so none of them can print a secret, and none has to escape a mask.
  */
 final class EvidenceRedactor {
-  private static final ClassValue<RecordComponent[]> RECORD_COMPONENTS =
+  /** The accessors of each record type. They are called often, so their access check is off. */
+  private static final ClassValue<Method[]> ACCESSORS =
       new ClassValue<>() {
         @Override
-        protected RecordComponent[] computeValue(Class<?> type) {
-          return type.getRecordComponents();
+        protected Method[] computeValue(Class<?> type) {
+          Method[] accessors =
+              Stream.of(type.getRecordComponents())
+                  .map(RecordComponent::getAccessor)
+                  .toArray(Method[]::new);
+          AccessibleObject.setAccessible(accessors, /* flag= */ true);
+          return accessors;
         }
       };
 
@@ -73,20 +80,25 @@ final class EvidenceRedactor {
         claim, evidence.at(), evidence.detector(), evidence.directness(), evidence.source());
   }
 
-  /** Walks the records of a claim by reflection, so that new kinds of claims are covered too. */
+  /**
+   * Walks the records of a claim by reflection, so that new kinds of claims are covered too. A
+   * value without secrets is returned as the same object, which spares a deep comparison.
+   */
   private Object redact(Object value, String file) {
     if (value instanceof String text) {
-      return redactedInFiles
-          .computeIfAbsent(file, unused -> new ConcurrentHashMap<>())
-          .computeIfAbsent(text, unused -> redactText(text, file));
+      String redacted =
+          redactedInFiles
+              .computeIfAbsent(file, unused -> new ConcurrentHashMap<>())
+              .computeIfAbsent(text, unused -> redactText(text, file));
+      return redacted.equals(text) ? text : redacted;
     }
     if (value instanceof List<?> list) {
-      List<Object> redactedItems = new ArrayList<>(list.size());
-      list.forEach(item -> redactedItems.add(redact(item, file)));
-      return redactedItems.equals(list) ? list : List.copyOf(redactedItems);
+      Object[] items = list.toArray();
+      return redactInPlace(items, file) ? List.of(items) : list;
     }
-    if (value instanceof Optional<?> optional) {
-      return optional.map(item -> redact(item, file));
+    if (value instanceof Optional<?> optional && optional.isPresent()) {
+      Object[] content = {optional.get()};
+      return redactInPlace(content, file) ? Optional.of(content[0]) : optional;
     }
     if (value instanceof ObservedValue<?> observed) {
       return redactValue(observed);
@@ -98,6 +110,17 @@ final class EvidenceRedactor {
     return value instanceof Record record ? redactRecord(record, file) : value;
   }
 
+  /** Replaces each value by its redacted form, and returns whether any has changed. */
+  private boolean redactInPlace(Object[] values, String file) {
+    boolean isChanged = false;
+    for (int i = 0; i < values.length; i++) {
+      Object redacted = redact(values[i], file);
+      isChanged |= redacted != values[i];
+      values[i] = redacted;
+    }
+    return isChanged;
+  }
+
   private <T> ObservedValue<T> redactValue(ObservedValue<T> observed) {
     Attribute<T> attribute = observed.attribute();
     // A product's setting may be secret by its name alone, such as "password". The attributes that
@@ -107,34 +130,29 @@ final class EvidenceRedactor {
             ? Secrets.redact(attribute.label(), text)
             : observed.value();
     T redacted = attribute.type().cast(redact(value, observed.at().file()));
-    return new ObservedValue<>(
-        attribute,
-        redacted,
-        observed.at(),
-        observed.directness(),
-        redactedTexts.computeIfAbsent(observed.key(), Secrets::redact));
+    String key = redactedTexts.computeIfAbsent(observed.key(), Secrets::redact);
+    return redacted == observed.value() && key.equals(observed.key())
+        ? observed
+        : new ObservedValue<>(attribute, redacted, observed.at(), observed.directness(), key);
   }
 
   private Object redactRecord(Record record, String file) {
-    RecordComponent[] components = RECORD_COMPONENTS.get(record.getClass());
-    Object[] values = new Object[components.length];
-    boolean isChanged = false;
+    Method[] accessors = ACCESSORS.get(record.getClass());
+    Object[] values = new Object[accessors.length];
     try {
       for (int i = 0; i < values.length; i++) {
-        Object value = components[i].getAccessor().invoke(record);
-        values[i] = redact(value, file);
-        isChanged |= !values[i].equals(value);
+        values[i] = accessors[i].invoke(record);
       }
-      return isChanged
-          ? record.getClass().getDeclaredConstructor(types(components)).newInstance(values)
+      return redactInPlace(values, file)
+          ? record.getClass().getDeclaredConstructor(types(accessors)).newInstance(values)
           : record;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("claims must be public records", e);
     }
   }
 
-  private static Class<?>[] types(RecordComponent[] components) {
-    return Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+  private static Class<?>[] types(Method[] accessors) {
+    return Stream.of(accessors).map(Method::getReturnType).toArray(Class<?>[]::new);
   }
 
   private String redactText(String text, String file) {

@@ -11,6 +11,7 @@ import godmode.handlers.describe.DescribedHandler;
 import godmode.handlers.library.Libraries;
 import godmode.handlers.tree.Language;
 import godmode.handlers.tree.Sources;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,12 @@ final class Roles {
   private final List<Runner> peers;
   private final Set<String> entryFiles;
   private final StartedCode startedCode;
+
+  // What is derived from a container alone is needed again for every file of the application.
+  private final IdentityHashMap<Runner, List<List<String>>> commandsByRunner =
+      new IdentityHashMap<>();
+  private final IdentityHashMap<Runner, Role> ownRoles = new IdentityHashMap<>();
+  private final IdentityHashMap<Runner, Role> roles = new IdentityHashMap<>();
 
   /**
    * What a container does: serve requests, process jobs, start timed jobs, or only prepare or watch
@@ -196,6 +203,10 @@ final class Roles {
    * share chooses by an argument or a variable, so its commands say nothing about one of them.
    */
   private List<List<String>> commands(Runner runner) {
+    return commandsByRunner.computeIfAbsent(runner, this::findCommands);
+  }
+
+  private List<List<String>> findCommands(Runner runner) {
     List<List<String>> scriptCommands = startedCode.commands(runner);
     boolean isScriptShared =
         peers.stream()
@@ -268,6 +279,10 @@ final class Roles {
   static boolean names(List<String> command, String file) {
     String stem = RepositoryPath.name(file).replaceFirst("\\.\\w+$", "");
     String folder = RepositoryPath.name(RepositoryPath.folder(file));
+    // Compiling the pattern is slow, and most commands have neither name.
+    if (command.stream().noneMatch(it -> it.contains(stem) || it.contains(folder))) {
+      return false;
+    }
     // A file with a generic name, such as main.py, is identified by its folder.
     String program =
         stem.matches("main|index|__main__|Program") && !folder.isEmpty()
@@ -302,6 +317,10 @@ final class Roles {
 
   /** Where its name and its command suggest nothing else, its start script decides. */
   private Role role(Runner runner) {
+    return roles.computeIfAbsent(runner, this::findRole);
+  }
+
+  private Role findRole(Runner runner) {
     Role roleByCommand = ownRole(runner);
     if (roleByCommand != Role.SERVER) {
       return roleByCommand;
@@ -317,8 +336,8 @@ final class Roles {
     return inScript.size() == 1 ? inScript.get(0) : roleByCommand;
   }
 
-  private static Role ownRole(Runner runner) {
-    return role(runner.name(), runner.words());
+  private Role ownRole(Runner runner) {
+    return ownRoles.computeIfAbsent(runner, it -> role(it.name(), it.words()));
   }
 
   private static Role role(String name, String command) {

@@ -79,6 +79,12 @@ final class EvidenceOrder {
       if (evidence.claim() instanceof Claim.ComponentSeen seen) {
         return seen.name() + "," + seen.type() + "," + seen.technology() + "," + seen.presence();
       }
+      if (evidence.claim() instanceof Claim.ConnectionSeen seen) {
+        return seen.source() + "," + seen.target() + "," + seen.kind() + "," + seen.protocol();
+      }
+      if (evidence.claim() instanceof Claim.SameAs alias) {
+        return alias.name() + "," + alias.other();
+      }
       Wiring wiring =
           evidence.claim() instanceof Claim.WiringSeen wiringClaim ? wiringClaim.wiring() : null;
       if (wiring instanceof Limit limit) {
