@@ -154,7 +154,9 @@ public final class ReferencedCharts {
   /** Decides by the file name's suffix, because this is called for every file. */
   private static boolean mayReferToChart(String path) {
     String name = path.substring(path.lastIndexOf('/') + 1);
-    return READABLE_EXTENSIONS.contains(FileTypes.extension(name))
+    // The lock file of pnpm has megabytes, and often names the package "helmet".
+    return (READABLE_EXTENSIONS.contains(FileTypes.extension(name))
+            && !name.equals("pnpm-lock.yaml"))
         || name.startsWith("Jenkinsfile")
         || ReleaseSyntax.isCode(path);
   }

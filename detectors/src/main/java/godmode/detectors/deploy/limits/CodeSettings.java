@@ -48,20 +48,21 @@ record CodeSettings(Optional<SourceLocation> start, List<RawSetting> settings) {
       return new CodeSettings(Optional.empty(), List.of());
     }
     List<String> endings = program.hints("code.endings");
+    List<String> names = program.hints("code.names");
     // Matches a setting's name, as in "keepAliveTimeout = 5000"; the groups are the name and any
     // value.
     Pattern mention =
-        Pattern.compile(
-            "\\b("
-                + String.join("|", program.hints("code.names"))
-                + ")\\b(?=\\s*+[=:]\\s*+([^;,}]*+)|)");
+        Pattern.compile("\\b(" + String.join("|", names) + ")\\b(?=\\s*+[=:]\\s*+([^;,}]*+)|)");
     List<RawSetting> startCalls = new ArrayList<>();
     List<RawSetting> settings = new ArrayList<>();
     for (SourceFile file : files) {
       if (endings.stream().anyMatch(file.path()::endsWith)
           && !NOT_DEPLOYED.matcher(file.path()).find()) {
         startCalls.addAll(matches(file, startCall.get()));
-        matches(file, mention).forEach(it -> settings.add(Assignments.evaluated(it, variables)));
+        // Few files have one of the names, and a plain search is much faster than the pattern.
+        if (names.stream().anyMatch(file.text().orElse("")::contains)) {
+          matches(file, mention).forEach(it -> settings.add(Assignments.evaluated(it, variables)));
+        }
       }
     }
     // If one key has different values, it is unknown which server they belong to, so all become
