@@ -4,7 +4,6 @@ import godmode.core.dependency.Cover;
 import godmode.core.dependency.SystemFunction;
 import godmode.core.naming.RouteMeaning;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,15 +25,12 @@ final class ShortestCovers {
     Set<SystemFunction> members = new HashSet<>(candidate.members());
     Set<SystemFunction> uncovered = new LinkedHashSet<>(candidate.members());
     Map<String, Set<SystemFunction>> coveredByItem = new LinkedHashMap<>();
-    // Entries under one path have the same choices, and matching one against all entries is slow.
-    Map<String, List<SystemFunction>> coveredByChoice = new HashMap<>();
     while (!uncovered.isEmpty()) {
       SystemFunction next = uncovered.iterator().next();
       String bestItem = ownItem(next);
       long bestCount = 0;
       for (String choice : choices(next, candidate)) {
-        List<SystemFunction> covered =
-            coveredByChoice.computeIfAbsent(choice, it -> Cover.members(List.of(it), allEntries));
+        List<SystemFunction> covered = Cover.members(List.of(choice), allEntries);
         long newlyCoveredCount = covered.stream().filter(uncovered::contains).count();
         // An item must cover this entry, and no entry of another function.
         if (newlyCoveredCount > bestCount
