@@ -5,8 +5,10 @@ import godmode.formats.variables.Variables;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -50,7 +52,7 @@ final class IncludeResolver {
         continue;
       }
       state.include(paths);
-      merged = joined(merged, included(item, paths, folder, variables), item);
+      merged = joined(merged, included(item, paths, folder, variables));
       inProgress.remove(key);
     }
     return merged;
@@ -110,7 +112,7 @@ final class IncludeResolver {
         .merged(paths);
   }
 
-  private ConfigNode joined(ConfigNode project, ConfigNode included, ConfigNode item) {
+  private static ConfigNode joined(ConfigNode project, ConfigNode included) {
     ConfigNode result = project;
     for (String key : MERGED_SECTIONS) {
       Optional<ConfigNode> addedSection = included.at(key).filter(ConfigNode::isMapping);
@@ -121,35 +123,30 @@ final class IncludeResolver {
                 .filter(ConfigNode::isMapping)
                 .orElse(ConfigTreeCopier.empty(addedSection.get().place()));
         result =
-            ConfigTreeCopier.with(
-                result, key, united(key, existingSection, addedSection.get(), item));
+            ConfigTreeCopier.with(result, key, united(key, existingSection, addedSection.get()));
       }
     }
     return result;
   }
 
-  private ConfigNode united(
-      String section, ConfigNode existing, ConfigNode added, ConfigNode item) {
-    List<ConfigNode.Entry> entries = new ArrayList<>(existing.entries());
-    for (ConfigNode.Entry entry : added.entries()) {
-      Optional<ConfigNode.Entry> duplicate = existing.entry(entry.key());
-      if (duplicate.isEmpty()) {
-        entries.add(entry);
-        // The same definition can be included twice, which is no conflict. Only conflicts between
-        // services are reported; otherwise the existing entry silently stays.
-      } else if (section.equals("services")
-          && !duplicate.get().keyPlace().equals(entry.keyPlace())) {
-        state.problem(
-            item.place(),
-            "service "
-                + entry.key()
-                + " is included from "
-                + entry.keyPlace()
-                + " and is also defined in "
-                + duplicate.get().keyPlace()
-                + ", which counts; rename one");
+  /**
+   * Adds the included entries of one section. A service that exists already is merged over the
+   * included one, as by Compose 5.5; of other entries, the existing one stays.
+   */
+  private static ConfigNode united(String section, ConfigNode existing, ConfigNode added) {
+    Map<String, ConfigNode.Entry> entries = new LinkedHashMap<>();
+    existing.entries().forEach(entry -> entries.put(entry.key(), entry));
+    for (ConfigNode.Entry included : added.entries()) {
+      ConfigNode.Entry earlier = entries.putIfAbsent(included.key(), included);
+      // A file that is included twice gives the same definition again.
+      if (earlier != null
+          && section.equals("services")
+          && !earlier.keyPlace().equals(included.keyPlace())) {
+        entries.put(
+            included.key(),
+            ConfigTreeCopier.entry(earlier, MergeRules.service(included.value(), earlier.value())));
       }
     }
-    return ConfigNode.mapping(existing.place(), entries);
+    return ConfigNode.mapping(existing.place(), List.copyOf(entries.values()));
   }
 }

@@ -232,8 +232,24 @@ final class ComposeFilesTest {
             "{build: {context: \"elsewhere\"}, image: \"d:2\", hostname: database}");
   }
 
+  /** The expected values are those of {@code docker compose config} 5.5.1. */
   @Test
-  void refuses_includes_that_cycle_conflict_or_leave_the_repository() {
+  void a_service_overrides_the_included_one_and_an_include_overrides_later_ones() {
+    MemorySnapshot snapshot =
+        new MemorySnapshot()
+            .with(
+                "compose.yml",
+                "include: [a.yml, b.yml]\nservices: {x: {environment: {M: main, K: main}}}")
+            .with("a.yml", "services: {x: {image: a, environment: {A: a, K: a, L: a}}}")
+            .with("b.yml", "services: {x: {image: b, environment: {B: b, L: b}}}");
+
+    assertThat(trees(snapshot))
+        .containsExactly("{image: a, environment: {B: b, L: a, A: a, K: main, M: main}}");
+    assertThat(ComposeProjectFinder.of(snapshot, problem -> {}).get(0).problems()).isEmpty();
+  }
+
+  @Test
+  void refuses_includes_that_cycle_or_leave_the_repository() {
     MemorySnapshot snapshot =
         new MemorySnapshot()
             .with("compose.yml", "include: [other.yml, ../../up.yml]\nservices: {a: {image: a}}")
@@ -244,8 +260,6 @@ final class ComposeFilesTest {
         .extracting(Object::toString)
         .containsExactly(
             "other.yml:1: 'include' of compose.yml is circular; break the cycle",
-            "compose.yml:1: service a is included from other.yml:2 and is also defined in"
-                + " compose.yml:2, which counts; rename one",
             "compose.yml:1: 'include' of ../../up.yml matches no file in the reviewed directory;"
                 + " correct it");
   }
