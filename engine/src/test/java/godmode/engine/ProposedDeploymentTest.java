@@ -64,6 +64,24 @@ class ProposedDeploymentTest {
   }
 
   @Test
+  void an_example_of_an_override_file_is_no_base_of_the_real_deployment() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with("compose.yaml", WHOLE + "networks: {default: {name: shop}}\n")
+            .with("compose.override.example.yaml", "services: {orders: {ports: ['80:80']}}")
+            .with("dev-postgres/compose.yaml", WHOLE)
+            .with(
+                "monitoring/compose.yaml",
+                """
+                services: {metrics: {image: "prom/prometheus:v3"}}
+                networks: {default: {name: shop, external: true}}
+                """);
+
+    assertThat(shop.session().review().mainDeployment().map(it -> it.environment().name()))
+        .hasValue("default/compose");
+  }
+
+  @Test
   void a_test_setup_ranks_last_even_if_it_runs_slightly_more() throws IOException {
     Shop shop =
         new Shop(folder)

@@ -101,9 +101,12 @@ final class ProposedDeployment {
                 baseFiles.size() < explicitFiles.size() && explicitFiles.containsAll(baseFiles));
   }
 
-  /** Compose reads an override file without being told to, so that file makes no variant. */
+  /**
+   * Compose reads {@code compose.override.yaml} without being told to, so that file makes no
+   * variant. It does not read one such as {@code compose.override.example.yaml}.
+   */
   private static List<String> withoutOverride(List<String> files) {
-    return files.stream().filter(it -> !it.contains("compose.override.")).toList();
+    return files.stream().filter(it -> !it.matches(".*compose\\.override\\.ya?ml")).toList();
   }
 
   /** Whether it extends a Compose project that already has at least half of its applications. */
