@@ -223,7 +223,6 @@ class HazardSpellingsTest {
     servers++;
   }
 
-  /** The directory of an early version, which an image without a version may use, too. */
   /** A variable that a fix adds can move Kafka's data directory, so both get a volume. */
   private static String dataVolumes(String image) {
     String plain = dataDirectory(image, Map.of());
@@ -231,6 +230,7 @@ class HazardSpellingsTest {
     return "- state:" + plain + (moved.equals(plain) ? "" : INDENT + "- state:" + moved);
   }
 
+  /** The directory of an early version, which an image without a version may use, too. */
   private static String dataDirectory(String image, Map<String, String> variables) {
     return DataDirectory.of(image + ":1", variables, List.of())
         .map(DataDirectory::path)

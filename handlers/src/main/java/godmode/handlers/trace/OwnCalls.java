@@ -61,13 +61,12 @@ final class OwnCalls {
      * The latest call in its last run whose code was not found, and that may reach a store or a
      * service.
      */
-
-    /** The fields and outer variables that it assigns; null until they are first needed. */
-
-    /** The transaction that surrounds each of its calls, if any. */
     @Nullable SourceLocation unfollowedCall;
 
+    /** The fields and outer variables that it assigns; null until they are first needed. */
     @Nullable Set<String> assignedNames;
+
+    /** The transaction that surrounds each of its calls, if any. */
     @Nullable LibraryObject transaction;
   }
 
