@@ -71,9 +71,10 @@ class ProposedDeploymentTest {
             .with("compose.override.example.yaml", "services: {orders: {ports: ['80:80']}}")
             .with("dev-postgres/compose.yaml", WHOLE)
             .with(
-                "monitoring/compose.yaml",
+                "reports/compose.yaml",
                 """
-                services: {metrics: {image: "prom/prometheus:v3"}}
+                services:
+                  reports: {image: acme/reports:1, environment: {DATABASE_URL: "postgresql://db:5432/shop"}}
                 networks: {default: {name: shop, external: true}}
                 """);
 
