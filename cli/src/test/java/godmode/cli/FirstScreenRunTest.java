@@ -112,4 +112,17 @@ class FirstScreenRunTest {
         .containsIgnoringWhitespaces("config.yaml:8: this command calls no deploy tool")
         .doesNotContain("more like it");
   }
+
+  @Test
+  void a_program_that_a_crontab_runs_is_read_whatever_it_is_called() throws Exception {
+    Repository shop =
+        new Repository(folder)
+            .with("compose.yaml", COMPOSE)
+            .with("chores.py", "os.system('pg_dump -h db shop > /srv/shop.sql')\n");
+
+    assertThat(shop.command("failures").out()).contains("No backup of db");
+    assertThat(shop.with("crontab", "0 3 * * * python /app/chores.py\n").command("failures").out())
+        .containsIgnoringWhitespaces("chores.py may back it up, and crontab runs it at 0 3 * * *")
+        .doesNotContain("No backup of db");
+  }
 }

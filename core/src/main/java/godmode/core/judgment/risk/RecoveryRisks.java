@@ -15,6 +15,7 @@ import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -294,10 +295,20 @@ final class RecoveryRisks {
         return (stores.size() > 1 ? "for " + store.component() + ", " : "") + store.because();
       }
     }
-    return unread.stream()
-        .filter(it -> !stores.isEmpty())
-        .map(UnreadInput::at)
-        .max(Comparator.comparing(it -> it.file().contains("backup")))
+    return evidence(stores).stream()
+        .findFirst()
+        .flatMap(
+            store ->
+                unread.stream()
+                    .map(UnreadInput::at)
+                    .max(
+                        Comparator.comparing((SourceLocation it) -> it.file().contains("backup"))
+                            // What backs up a store usually lies near it.
+                            .thenComparing(it -> it.file().equals(store.file()))
+                            .thenComparing(
+                                it ->
+                                    Arrays.mismatch(
+                                        it.file().split("/", -1), store.file().split("/", -1)))))
         .map(it -> "unread input such as " + it + " may hold one")
         .orElse("");
   }

@@ -64,14 +64,15 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
   private static final Pattern DATA = Pattern.compile(BackupTable.section("data").written());
 
   static List<BackupScript> in(ParsedRepository repository) {
+    ScriptCallers callers = repository.shared(ScriptCallers.class, ScriptCallers::new);
     return Stream.concat(
             repository.snapshot().files().stream()
-                .filter(BackupScript::isScript)
+                .filter(it -> isScript(it) || callers.isInCrontab(it))
                 // A document may describe a backup wherever it lies, while a script in a folder for
                 // tests or vendored code does not count.
                 .filter(it -> it.name().endsWith(".md") || DeployablePathFilter.isDeployed(it)),
             repository.files().below(".github/workflows").stream())
-        .flatMap(BackupScript::in)
+        .flatMap(it -> in(it, callers.isInCrontab(it)))
         .toList();
   }
 
@@ -83,8 +84,8 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
         || NAMED_SCRIPT.matcher(name).matches();
   }
 
-  /** A dump that is neither called a backup nor uploaded usually seeds another database. */
-  private static Stream<BackupScript> in(SourceFile file) {
+  /** A dump that is not scheduled, uploaded or called a backup usually seeds another database. */
+  private static Stream<BackupScript> in(SourceFile file, boolean isScheduled) {
     String text = file.text().orElse("");
     boolean isNamedBackup = file.path().toLowerCase(Locale.ROOT).contains("backup");
     // A cheap test that spares most files the search for each program.
@@ -127,6 +128,7 @@ record BackupScript(Pattern technologies, String copied, SourceLocation at) {
     }
     boolean isBackup =
         isNamedBackup
+            || isScheduled
             || (TASK_FILE.matcher(file.name()).matches()
                 ? BACKUP_TASK.matcher(commands).find()
                 : !scripts.isEmpty() && REMOTE.matcher(commands).find());

@@ -4,7 +4,9 @@ import godmode.core.assembly.evidence.SourceFile;
 import godmode.formats.ParsedRepository;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what runs a backup script, because one that nothing schedules protects little. */
@@ -21,11 +23,25 @@ final class ScriptCallers {
 
   private final List<SourceFile> files;
 
+  /** The names of the files that a line of a crontab mentions. */
+  private final Set<String> scheduled;
+
   ScriptCallers(ParsedRepository repository) {
     files =
         repository.snapshot().files().stream()
             .filter(it -> CALLING_FILE.matcher(it.path()).matches())
             .toList();
+    scheduled =
+        files.stream()
+            .filter(it -> it.path().contains("cron"))
+            .flatMap(ScriptCallers::commands)
+            .filter(CRON.asPredicate())
+            .flatMap(it -> Stream.of(it.split("[^\\w.-]+", -1)))
+            .collect(Collectors.toSet());
+  }
+
+  boolean isInCrontab(SourceFile script) {
+    return scheduled.contains(script.name());
   }
 
   /** A clause on when the script runs; empty if something calls it at unknown times. */
