@@ -32,4 +32,9 @@ public enum Truth {
   public Truth or(Truth other) {
     return compareTo(other) > 0 ? this : other;
   }
+
+  /** Turns a yes into unknown if there is a reason for doubt. */
+  public Truth doubtedIf(boolean hasReason) {
+    return hasReason ? and(UNKNOWN) : this;
+  }
 }

@@ -1,5 +1,6 @@
 package godmode.detectors.deploy.lifecycle;
 
+import godmode.formats.shell.Truth;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.HashMap;

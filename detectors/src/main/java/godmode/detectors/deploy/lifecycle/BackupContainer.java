@@ -11,6 +11,7 @@ import godmode.detectors.deploy.unit.Mount;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.settings.RawSetting;
+import godmode.formats.shell.Truth;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.Comparator;

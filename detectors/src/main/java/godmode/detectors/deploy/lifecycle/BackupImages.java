@@ -1,6 +1,7 @@
 package godmode.detectors.deploy.lifecycle;
 
 import godmode.detectors.deploy.unit.DeployedUnit;
+import godmode.formats.shell.Truth;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.List;

@@ -6,6 +6,7 @@ import godmode.core.facts.resource.Precaution;
 import godmode.detectors.deploy.unit.Mount;
 import godmode.formats.DeployablePathFilter;
 import godmode.formats.ParsedRepository;
+import godmode.formats.shell.Truth;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -10,6 +10,7 @@ import godmode.formats.helm.ExternalChart;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
 import godmode.formats.kubernetes.PodSpecs;
+import godmode.formats.shell.Truth;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;

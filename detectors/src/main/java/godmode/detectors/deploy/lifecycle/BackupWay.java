@@ -4,6 +4,7 @@ import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.resource.Precaution.Backup;
 import godmode.core.facts.resource.Precaution.Mode;
 import godmode.core.facts.resource.Precaution.Separation;
+import godmode.formats.shell.Truth;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;

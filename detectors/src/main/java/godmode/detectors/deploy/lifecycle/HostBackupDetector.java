@@ -22,6 +22,7 @@ import godmode.formats.ansible.ScheduledCommand;
 import godmode.formats.jinja.Rendered;
 import godmode.formats.jinja.Unknown;
 import godmode.formats.jinja.Values;
+import godmode.formats.shell.Truth;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -5,6 +5,7 @@ import godmode.core.facts.resource.Precaution.Mode;
 import godmode.core.facts.vocabulary.Storage;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.shell.Truth;
 import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ final class K8upSelection {
     Truth copies = takesClaims(subject).and(subject.isPickedBy(selectors, /* countsPods= */ false));
     return switch (dumps.or(copies)) {
       case YES -> dumps == Truth.YES ? backup.needing(Storage.MEMORY) : backup;
-      case UNKNOWN -> Backup.possible(backup.by(), backup.at());
+      case UNLIKELY, UNKNOWN, LIKELY -> Backup.possible(backup.by(), backup.at());
       case NO ->
           Backup.of(Mode.UNUSED, backup.by(), backup.by() + " skips its claims", backup.at());
     };

@@ -8,6 +8,7 @@ import godmode.core.facts.resource.Precaution.Separation;
 import godmode.formats.helm.ExternalChart;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.shell.Truth;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package godmode.detectors.deploy.lifecycle;
 import godmode.core.facts.vocabulary.Storage;
 import godmode.formats.helm.ExternalChart;
 import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.shell.Truth;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Collections;
 import java.util.List;
