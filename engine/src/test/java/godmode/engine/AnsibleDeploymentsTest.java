@@ -122,7 +122,7 @@ class AnsibleDeploymentsTest {
   }
 
   @Test
-  void a_started_unit_with_code_of_its_own_is_an_application() throws IOException {
+  void a_started_unit_is_a_service() throws IOException {
     Shop shop =
         shop(
                 "w[1:2]\n",
@@ -138,7 +138,7 @@ class AnsibleDeploymentsTest {
             .with("roles/shop/files/units/agent.service", "ExecStart=/usr/bin/agent");
 
     assertThat(counts(shop.session().review().shownDesign()))
-        .containsExactly("postgresql=2", "web=2");
+        .containsExactly("postgresql=2", "agent=2", "web=2");
   }
 
   @Test
@@ -241,5 +241,136 @@ class AnsibleDeploymentsTest {
 
     assertThat(counts(design)).containsExactly("galera=3");
     assertThat(design.clusters().get(0).fact(Attributes.JOINED).value()).hasValue(true);
+  }
+
+  private static Review declared(Shop shop) throws IOException {
+    return shop.with(
+            ".godmode/config.yaml",
+            "schema: 1\ndeployments: {production: {env: {COUNT: '4'}, commands: [ansible-playbook -i hosts site.yml]}}")
+        .session()
+        .review();
+  }
+
+  private Shop withManifests(String tasks) throws IOException {
+    String manifest =
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: web}
+        spec:
+          replicas: %s
+          template: {spec: {containers: [{name: web, image: acme/web}]}}
+        """;
+    return shop("one n=3\n", "- apt: name=redis-server\n- " + tasks.replace(" ;; ", "\n- "))
+        .with(
+            "roles/shop/templates/web.j2",
+            "{# Two\nlines #}\n---\n{% set a = 1 %}\n" + manifest.formatted("{{ n }}"))
+        .with(
+            "roles/shop/templates/either.j2",
+            manifest.replace(
+                "  replicas: %s",
+                "{% if ansible_x %}\n  replicas: 5\n{% else %}\n  replicas: 1\n{% endif %}"))
+        .with(
+            "roles/shop/templates/stack.j2",
+            "services: {web: {image: acme/web, deploy: {replicas: {{ n }} }}}")
+        .with("roles/shop/files/web.manifest", manifest.formatted("2"))
+        .with("chart/Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n")
+        .with("chart/values.yaml", "count: 1\n")
+        .with("large.yml", "count: 6\n")
+        .with("chart/templates/web.yaml", manifest.formatted("{{ .Values.count }}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " -> ",
+      textBlock =
+          """
+          k8s: {src: web.manifest} -> 2
+          kubernetes.core.k8s: {template: [{path: web.j2}]} -> 3
+          k8s: {template: either.j2} -> ?
+          k8s: {template: web.j2, state: absent} -> none
+          {k8s: {definition: "{{ lookup('file', item) }}"}, loop: [web.manifest]} -> 2
+          k8s: {definition: "{{ lookup('template', 'web.j2', template_vars={'n': lookup('env', 'COUNT')}) }}"} -> 4
+          k8s: {api_version: apps/v1, kind: Deployment, name: web, definition: {spec: {replicas: "{{ n }}", template: {spec: {containers: [{name: a, image: acme/web}]}}}}} -> 3
+          {helm: {name: a, chart_ref: ./chart, values_files: [large.yml]}, delegate_to: localhost} -> 6
+          {helm: {name: a, chart_ref: ./chart, values_files: [large.yml], values: {count: "{{ n }}"}}, connection: local} -> 3
+          {helm: {name: a, chart_ref: ./chart, values: {count: "{{ ansible_x }}"}}, connection: local} -> ?
+          {helm: {name: a, chart_ref: ./chart, set_values: [{value: count=7}]}, connection: local} -> 7
+          copy: src=chart dest=/opt ;; {shell: helm install a ./chart --set count=$N chdir=/opt, environment: {N: 8}} -> 8
+          template: src=web.j2 dest=/tmp/k/a.yml ;; command: kubectl apply -f /tmp/k -> 3
+          template: src=web.j2 dest=/tmp/k/a.yml ;; shell: cd /tmp/k && kubectl apply -f a.yml -> 3
+          command: {argv: [kubectl, apply, -f, "-"], stdin: "{{ lookup('template', 'web.j2') }}"} -> 3
+          docker_stack: {name: a, compose: [{services: {web: {image: acme/web, deploy: {replicas: "{{ n }}"}}}}]} -> 3
+          docker_compose: {project_name: a, definition: {services: {web: {image: acme/web}}}} -> 1
+          template: src=stack.j2 dest=/srv/a.yml ;; shell: cd /srv && docker stack deploy -c a.yml shop -> 3
+          """)
+  void what_a_task_applies_is_deployed(String tasks, String instances) throws IOException {
+    assertThat(counts(declared(withManifests(tasks)).shownDesign()))
+        .isEqualTo(
+            instances.equals("none") ? List.of("redis=1") : List.of("redis=1", "web=" + instances));
+  }
+
+  @Test
+  void a_manifest_keeps_its_lines_through_a_lookup_and_a_loop() throws IOException {
+    Review review =
+        declared(
+            withManifests(
+                "{k8s: {definition: '{{ item }}'}, loop: \"{{ lookup('template', '{{ role_path }}/templates/web.j2') | from_yaml_all | list }}\"}"));
+
+    assertThat(review.shownDesign().services().get(0).fact(Attributes.MEMBERS).toString())
+        .contains("web.j2:9");
+  }
+
+  @Test
+  void a_task_applies_terraform_with_its_variables() throws IOException {
+    Shop shop =
+        shop("localhost\n", "- terraform: {project_path: infra, variables: {zones: true}}")
+            .with(
+                "infra/main.tf",
+                "variable \"zones\" { default = false }\nresource \"aws_db_instance\" \"db\" {\n engine = \"postgres\"\n multi_az = var.zones\n}\n");
+
+    assertThat(counts(declared(shop).shownDesign())).containsExactly("db=2");
+  }
+
+  @Test
+  void what_a_play_starts_is_a_component_or_unread() throws IOException {
+    Review review =
+        declared(
+            shop(
+                    "w[1:2]\n",
+                    """
+                - service: name=forum state=started
+                - command: docker run -d acme/chat
+                - docker_swarm_service: {name: a, image: acme/a}
+                - k8s: {definition: "{{ lookup('pipe', 'make') }}"}
+                - service: name=sshd state=started
+                - service: name=mongod state=started
+                - copy: {dest: /etc/systemd/system/api@.service, content: "ExecStart=/bin/api\\nWantedBy=a"}
+                - copy: {dest: /etc/systemd/system/job.service, content: "ExecStart=/bin/job"}
+                - copy: {dest: /etc/supervisor/conf.d/a.conf, content: "[program:worker]"}
+                - copy: {dest: /srv/ecosystem.config.js, content: "module.exports = {apps: [{name: 'site'}]}"}
+                """)
+                .with("roles/shop/handlers/main.yml", "- service: name=lists state=restarted"));
+
+    assertThat(counts(review.shownDesign()))
+        .containsExactlyInAnyOrder("mongodb=2", "api=2", "worker=2", "site=2");
+    assertThat(review.topology().unread())
+        .filteredOn(it -> !it.isDetail())
+        .map(it -> it.at().toString().replace("roles/shop/", ""))
+        .containsOnly(
+            "tasks/main.yml:1",
+            "tasks/main.yml:2",
+            "tasks/main.yml:3",
+            "tasks/main.yml:4",
+            "handlers/main.yml:1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[staging];b", "db.staging.shop.dev", "b env=staging"})
+  void a_host_of_a_stage_is_no_member_of_production(String other) throws IOException {
+    Shop shop = shop("[db]\na.shop.dev\n" + other.replace(';', '\n'), "- apt: name=redis-server");
+
+    assertThat(counts(shop.session().review().shownDesign())).containsExactly("redis=1");
+    assertThat(counts(declared(shop).shownDesign())).containsExactly("redis=1", "staging-redis=1");
   }
 }

@@ -2,6 +2,7 @@ package godmode.formats;
 
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.formats.deploy.DeploymentDefinition;
+import godmode.formats.shell.Command;
 import java.util.List;
 
 /**
@@ -25,5 +26,13 @@ public interface FormatReader<T> {
   default List<T> deployedBy(
       DeploymentDefinition definition, RepositorySnapshot snapshot, ProblemSink problems) {
     return List.of();
+  }
+
+  /**
+   * Reads a tool that calls other deploy tools. Their readers get those calls as a part of the
+   * definition.
+   */
+  interface Delegating<T> extends FormatReader<T> {
+    List<Command> commandsOf(T unit);
   }
 }

@@ -4,6 +4,7 @@ import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.formats.build.OrphanModuleFilter;
 import godmode.formats.deploy.DeploymentDefinition;
 import godmode.formats.deploy.ImpliedScript;
+import godmode.formats.shell.Command;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,9 +66,21 @@ public final class ParsedRepository {
     List<ReadProblem> found = new ArrayList<>();
     List<?> units =
         definition.isPresent()
-            ? reader.deployedBy(definition.get(), snapshot, found::add)
+            ? reader.deployedBy(definition.get().plus(delegatedTo(reader)), snapshot, found::add)
             : reader.read(snapshot, found::add);
     return new Reading(reader.type(), List.copyOf(units), found);
+  }
+
+  private List<Command> delegatedTo(FormatReader<?> reader) {
+    return reader instanceof FormatReader.Delegating
+        ? List.of()
+        : readers.values().stream().flatMap(this::delegatedBy).toList();
+  }
+
+  private <T> Stream<Command> delegatedBy(FormatReader<T> reader) {
+    return reader instanceof FormatReader.Delegating<T> caller
+        ? of(caller.type()).stream().flatMap(it -> caller.commandsOf(it).stream())
+        : Stream.empty();
   }
 
   /** Empty if the reader fails; the failure surfaces when the units are requested. */
@@ -148,6 +162,9 @@ public final class ParsedRepository {
     List<FormatReader<?>> pendingReaders = new ArrayList<>(readers.values());
     pendingReaders.removeIf(
         reader -> prefetched.containsKey(reader.type()) || unitsByType.containsKey(reader.type()));
+    // The other readers request these, which would then be read twice.
+    pendingReaders.removeIf(
+        reader -> definition.isPresent() && reader instanceof FormatReader.Delegating);
     executor.map(pendingReaders, reader -> attempt(reader)).stream()
         .flatMap(Optional::stream)
         .forEach(reading -> prefetched.put(reading.type(), reading));

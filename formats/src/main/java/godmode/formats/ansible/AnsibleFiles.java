@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Finds and parses the files that playbooks name. */
 final class AnsibleFiles {
-  private final RepositorySnapshot snapshot;
+  final RepositorySnapshot snapshot;
   private final TreeMap<String, SourceFile> byPath = new TreeMap<>();
   private final Map<String, YamlFile> parsed = new HashMap<>();
   private final Map<String, List<Layer>> variables = new HashMap<>();

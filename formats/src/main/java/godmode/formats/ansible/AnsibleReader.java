@@ -26,7 +26,7 @@ import java.util.Set;
 /** Evaluates playbooks to what each host ends up with. It runs nothing. */
 @AutoService(FormatReader.class)
 @SuppressWarnings("rawtypes")
-public final class AnsibleReader implements FormatReader<AnsibleRun> {
+public final class AnsibleReader implements FormatReader.Delegating<AnsibleRun> {
   @Override
   public Class<AnsibleRun> type() {
     return AnsibleRun.class;
@@ -78,7 +78,11 @@ public final class AnsibleReader implements FormatReader<AnsibleRun> {
                   && inventories.stream().allMatch(it -> HostPattern.select(group, it).isEmpty()));
       runs.add(
           new AnsibleRun(
-              guess.stage(), /* isDefined= */ false, List.copyOf(hosts.values()), runner.groups()));
+              guess.stage(),
+              /* isDefined= */ false,
+              List.copyOf(hosts.values()),
+              runner.groups(),
+              List.of()));
     }
     return runs;
   }
@@ -118,7 +122,8 @@ public final class AnsibleReader implements FormatReader<AnsibleRun> {
             Inventory.ALL,
             List.of(),
             Set.of(),
-            Set.of());
+            Set.of(),
+            Map.of());
     PlaybookRunner runner =
         new PlaybookRunner(call, new AnsibleFiles(snapshot), hosts, problem -> {});
     runner.run(plays, group -> true);
@@ -127,7 +132,8 @@ public final class AnsibleReader implements FormatReader<AnsibleRun> {
             Environment.DEFAULT,
             /* isDefined= */ false,
             List.copyOf(hosts.values()),
-            runner.groups()));
+            runner.groups(),
+            List.of()));
   }
 
   @Override
@@ -135,6 +141,7 @@ public final class AnsibleReader implements FormatReader<AnsibleRun> {
       DeploymentDefinition definition, RepositorySnapshot snapshot, ProblemSink problems) {
     Map<String, Host> hosts = new LinkedHashMap<>();
     Map<String, AnsibleRun.Group> groups = new HashMap<>();
+    List<Command> commands = new ArrayList<>();
     for (Command command : definition.commandsOf(DeployTool.ANSIBLE)) {
       if (!DeployTool.ANSIBLE.deploys(command)) {
         continue;
@@ -143,6 +150,7 @@ public final class AnsibleReader implements FormatReader<AnsibleRun> {
       PlaybookRunner runner =
           new PlaybookRunner(PlaybookCall.of(command, files, problems), files, hosts, problems);
       runner.run(runner.plays(), group -> false);
+      commands.addAll(runner.commands);
       runner
           .groups()
           .forEach(
@@ -157,6 +165,12 @@ public final class AnsibleReader implements FormatReader<AnsibleRun> {
                 definition.environment(),
                 /* isDefined= */ true,
                 List.copyOf(hosts.values()),
-                groups));
+                groups,
+                commands));
+  }
+
+  @Override
+  public List<Command> commandsOf(AnsibleRun run) {
+    return run.commands();
   }
 }

@@ -2,6 +2,7 @@ package godmode.formats.ansible;
 
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.facts.fact.SourceLocation;
+import godmode.formats.shell.Command;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,9 +17,14 @@ import java.util.regex.Pattern;
  *     names
  * @param isDefined whether commands ask for it, as opposed to the layout of the repository
  * @param groups by name
+ * @param commands the calls of other deploy tools that its tasks amount to
  */
 public record AnsibleRun(
-    Environment environment, boolean isDefined, List<Host> hosts, Map<String, Group> groups) {
+    Environment environment,
+    boolean isDefined,
+    List<Host> hosts,
+    Map<String, Group> groups,
+    List<Command> commands) {
   /** Matches paths such as {@code hosts.ini} and {@code inventories/prod/hosts}. */
   private static final Pattern PLAIN_INVENTORY =
       Pattern.compile(
@@ -49,5 +55,18 @@ public record AnsibleRun(
 
   public boolean isOneHost() {
     return hosts.size() == 1 && hosts.get(0).isListed();
+  }
+
+  /** The name of a component on a host. Where commands reach several stages, each has its own. */
+  public String nameOn(Host host, String name) {
+    return host.stage()
+        .filter(
+            stage ->
+                isDefined
+                    && !name.contains(stage.name())
+                    && hosts.stream()
+                        .anyMatch(it -> it.isListed() && !it.stage().equals(host.stage())))
+        .map(it -> it.name() + "-" + name)
+        .orElse(name);
   }
 }

@@ -30,8 +30,15 @@ import java.util.stream.Stream;
  * @param folder where Ansible is started
  * @param environment what the inventory or a group of its hosts is named after
  * @param stage the stage before production to which the call is limited, or else the default
+ * @param strayHosts the hosts of stages that the limit leaves in. Only the script excludes them,
+ *     because other counts would fail checks that pass with earlier releases.
  */
-record GuessedCall(String folder, PlaybookCall call, Environment environment, Environment stage) {
+record GuessedCall(
+    String folder,
+    PlaybookCall call,
+    Environment environment,
+    Environment stage,
+    List<String> strayHosts) {
   /** Finds a key of a play or an import, in a list item that is at most slightly indented. */
   private static final Pattern PLAY =
       Pattern.compile("(?m)^ {0,2}(- \\{?| {2})(hosts|(ansible\\.builtin\\.)?import_playbook):");
@@ -56,6 +63,8 @@ record GuessedCall(String folder, PlaybookCall call, Environment environment, En
       Pattern.compile(
           "((?:.*/)?inventor(?:y|ies)/[^/]+)/[^/]+|(?:.*/)?(?:inventor(?:y|ies)|hosts)/[^/]+"
               + "|(?:.*/)?(?:[\\w-]+[-_.])?(?<!known_)(?:hosts|inventory)(?:[-_.][\\w.-]+)?|(?:prod|production|staging|dev|development)(?:\\.(?:ini|ya?ml))?");
+
+  private static final Environment UNNAMED = new Environment("ansible");
 
   static List<SourceFile> playbooks(RepositorySnapshot snapshot) {
     return snapshot.files().stream()
@@ -108,10 +117,32 @@ record GuessedCall(String folder, PlaybookCall call, Environment environment, En
                     Collectors.mapping(SourceFile::path, Collectors.toList())));
     List<GuessedCall> calls = new ArrayList<>();
     byProject.forEach(
-        (folder, paths) ->
-            inventories(folder, files)
-                .forEach(sources -> calls.addAll(ofInventory(folder, paths, sources, files))));
+        (folder, paths) -> {
+          Set<List<String>> all = inventories(folder, files);
+          all.forEach(
+              sources ->
+                  calls.addAll(
+                      ofInventory(
+                          folder,
+                          paths,
+                          sources,
+                          all.size() > 1 ? nameOf(sources.get(0)) : UNNAMED,
+                          files)));
+        });
     return calls;
+  }
+
+  /** The last part of the path of an inventory that says more than {@code hosts}. */
+  private static Environment nameOf(String inventory) {
+    return Stream.of(inventory.split("/", -1))
+        .map(
+            it ->
+                it.replaceAll(
+                    "\\.(ini|ya?ml)$|[-_.]?(hosts|inventor(y|ies))([-_.](?!ini$|ya?ml$))?", ""))
+        .filter(it -> !it.isEmpty())
+        .reduce((outer, inner) -> inner)
+        .map(Environment::named)
+        .orElse(UNNAMED);
   }
 
   private static String projectOf(SourceFile playbook, AnsibleFiles files) {
@@ -188,7 +219,11 @@ record GuessedCall(String folder, PlaybookCall call, Environment environment, En
    * The hosts of staging are no members of production's stores, so groups for stages are set apart.
    */
   private static List<GuessedCall> ofInventory(
-      String folder, List<String> playbooks, List<String> sources, AnsibleFiles files) {
+      String folder,
+      List<String> playbooks,
+      List<String> sources,
+      Environment name,
+      AnsibleFiles files) {
     Inventory inventory = new Inventory(sources, files, SourceLocation.startOf(playbooks.get(0)));
     Optional<Environment> named = environmentIn(String.join(" ", sources));
     Map<Environment, List<String>> limits = new TreeMap<>();
@@ -220,13 +255,18 @@ record GuessedCall(String folder, PlaybookCall call, Environment environment, En
                         .flatMap(it -> environmentIn(it).stream())
                         .filter(Environment::isProduction)
                         .findFirst())
-            .orElse(new Environment("ansible"));
+            .orElse(name);
     List<String> roleFolders =
         files.configured(RepositoryPath.join(folder, "ansible.cfg"), "roles_path");
     List<GuessedCall> calls = new ArrayList<>();
     limits.forEach(
         (stage, terms) -> {
           Environment environment = stage.equals(Environment.DEFAULT) ? rest : stage;
+          Set<String> hosts = HostPattern.select(String.join(":", terms), inventory);
+          List<String> stray =
+              hosts.stream()
+                  .filter(it -> named.isEmpty() && HostStages.of(it, inventory, files).isPresent())
+                  .toList();
 
           calls.add(
               new GuessedCall(
@@ -239,9 +279,13 @@ record GuessedCall(String folder, PlaybookCall call, Environment environment, En
                       String.join(":", terms),
                       List.of(),
                       Set.of(),
-                      Set.of()),
+                      Set.of(),
+                      Map.of()),
                   environment,
-                  stage));
+                  stage,
+                  stray.size() < hosts.size() && stage.equals(Environment.DEFAULT)
+                      ? stray
+                      : List.of()));
         });
     return calls;
   }
@@ -251,8 +295,10 @@ record GuessedCall(String folder, PlaybookCall call, Environment environment, En
     List<String> words = new ArrayList<>(List.of("ansible-playbook"));
     call.inventories()
         .forEach(it -> words.addAll(List.of("-i", RepositoryPath.relative(folder, it))));
-    if (!call.limit().equals(Inventory.ALL)) {
-      words.addAll(List.of("-l", call.limit()));
+    String limit =
+        call.limit() + strayHosts.stream().map(it -> ":!" + it).collect(Collectors.joining());
+    if (!limit.equals(Inventory.ALL)) {
+      words.addAll(List.of("-l", limit));
     }
     List<String> fitting = call.playbooks().stream().filter(this::fits).toList();
     (fitting.isEmpty() ? call.playbooks() : fitting)
@@ -270,7 +316,7 @@ record GuessedCall(String folder, PlaybookCall call, Environment environment, En
         .orElse(true);
   }
 
-  private static String quoted(String word) {
+  static String quoted(String word) {
     return "'" + word.replace("'", "'\\''") + "'";
   }
 

@@ -1,5 +1,6 @@
 package godmode.formats.ansible;
 
+import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.FileTypes;
@@ -18,12 +19,13 @@ import java.util.stream.Stream;
 public final class Host {
   /**
    * The things that tasks name. A play applies a play role to fixed hosts, without a condition. A
-   * missing role is one that is not in the repository.
+   * missing role is one that is not in the repository. A handler names a handled service.
    */
   public enum Kind {
     PACKAGE,
     SERVICE,
     STOPPED_SERVICE,
+    HANDLED_SERVICE,
     PLAY_ROLE,
     MISSING_ROLE,
     COMMAND,
@@ -36,17 +38,20 @@ public final class Host {
 
   private final String name;
   private final SourceLocation at;
+  private final Optional<Environment> stage;
+  final Set<String> swarmFiles = new HashSet<>();
   final Set<String> folders = new HashSet<>();
   final Set<Item> items = new LinkedHashSet<>();
   final TreeMap<String, HostFile> files = new TreeMap<>();
 
-  /** The Compose files that a task starts together, by their folder. */
+  /** The Compose files that a task starts together, by their folder or stack. */
   final Map<String, List<String>> stacks = new TreeMap<>();
 
   /** Holds what {@code set_fact}, {@code register} and {@code include_vars} have set. */
   VariableScope assigned;
 
-  Host(String name, SourceLocation at, VariableScope assigned) {
+  Host(String name, SourceLocation at, Optional<Environment> stage, VariableScope assigned) {
+    this.stage = stage;
     this.name = name;
     this.at = at;
     this.assigned = assigned;
@@ -54,6 +59,15 @@ public final class Host {
 
   public String name() {
     return name;
+  }
+
+  /** The stage before production that it seems to belong to. */
+  public Optional<Environment> stage() {
+    return stage;
+  }
+
+  public boolean isSwarmStack(HostFile file) {
+    return swarmFiles.contains(file.path());
   }
 
   /** Where the inventory lists it. */
@@ -72,7 +86,11 @@ public final class Host {
 
   /** The roles that its items come from, in the order in which they run. */
   public List<String> roles() {
-    return items.stream().map(it -> it.origin().role()).distinct().toList();
+    return items.stream()
+        .filter(it -> it.kind() != Kind.HANDLED_SERVICE)
+        .map(it -> it.origin().role())
+        .distinct()
+        .toList();
   }
 
   public List<HostFile> files() {

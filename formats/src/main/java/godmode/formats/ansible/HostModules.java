@@ -2,9 +2,6 @@ package godmode.formats.ansible;
 
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
-import godmode.formats.FileTypes;
-import godmode.formats.ProblemSink;
-import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.jinja.Rendered;
 import godmode.formats.jinja.Unknown;
@@ -21,7 +18,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Applies the modules that leave something on a host. */
@@ -37,7 +33,6 @@ final class HostModules {
     register(HostModules::file, "file");
     register(HostModules::cron, "cron");
     register(HostModules::container, "docker_container", "podman_container");
-    register(HostModules::compose, "docker_compose", "docker_compose_v2", "docker_service");
     register(HostModules::command, "command", "shell");
     register(HostModules::alterSystem, "postgresql_set", "postgresql_alter_system");
     register(HostModules::mount, "mount");
@@ -77,12 +72,10 @@ final class HostModules {
 
   private final Host host;
   private final AnsibleFiles files;
-  private final ProblemSink problems;
 
-  HostModules(Host host, AnsibleFiles files, ProblemSink problems) {
+  HostModules(Host host, AnsibleFiles files) {
     this.host = host;
     this.files = files;
-    this.problems = problems;
   }
 
   private static void register(BiConsumer<HostModules, Task> action, String... names) {
@@ -101,10 +94,6 @@ final class HostModules {
                 Values.isKnown(task.text("state") + task.text("enabled") + task.text("disabled"))));
   }
 
-  private static boolean removes(Task task) {
-    return task.text("state").matches("absent|removed|stopped");
-  }
-
   private void add(Host.Kind kind, String name, Task task) {
     host.items.add(new Host.Item(kind, name, task.at(), task.origin()));
   }
@@ -121,7 +110,7 @@ final class HostModules {
         .forEach(it -> install(it, at, task.doubtedUnless(!(names instanceof Unknown))));
     for (String name :
         names instanceof String text ? List.of(text.split(", *", -1)) : List.<String>of()) {
-      if (!removes(task)) {
+      if (!task.removes()) {
         host.items.add(new Host.Item(Host.Kind.PACKAGE, name, at, task.origin()));
       } else if (task.origin().isCertain() && Values.isKnown(name)) {
         host.items.removeIf(it -> it.kind() == Host.Kind.PACKAGE && it.name().equals(name));
@@ -132,7 +121,7 @@ final class HostModules {
   private void service(Task task) {
     String name = task.text("name", "service", "unit");
     boolean isOff =
-        removes(task)
+        task.removes()
             || Values.isYes(task.text("masked"))
             || (task.text("state").isEmpty() && task.text("enabled").matches("(?i)no|false"));
     if (task.origin().isCertain()) {
@@ -149,7 +138,7 @@ final class HostModules {
   private void mount(Task task) {
     String path = task.text("path", "name");
     if (task.text("fstype").matches("tmpfs|ramfs")
-        && !removes(task)
+        && !task.removes()
         && !path.matches("/(var/)?(tmp|run|dev)(/.*)?")) {
       add(Host.Kind.MEMORY_MOUNT, path, task);
     }
@@ -163,13 +152,6 @@ final class HostModules {
       words.stream()
           .filter(it -> it.endsWith(".timer"))
           .forEach(it -> add(Host.Kind.SERVICE, it, task));
-    } else if (text.contains("compose") && words.contains("up")) {
-      start(
-          task.text("chdir"),
-          IntStream.range(1, words.size())
-              .filter(i -> words.get(i - 1).matches("-f|--file"))
-              .mapToObj(words::get)
-              .toList());
     }
   }
 
@@ -218,7 +200,7 @@ final class HostModules {
           isIntoFolder ? destination + "/" + relative : destination,
           task,
           Optional.of(file),
-          () -> content(file, task, isTemplate));
+          () -> task.content(file, files, isTemplate));
     }
   }
 
@@ -233,20 +215,6 @@ final class HostModules {
         task.scope().render(text.written(), text.place(), it -> Optional.empty()).lines().stream()
             .map(it -> new Rendered.Line(it.text(), text.place(), it.isCertain()))
             .toList());
-  }
-
-  private Rendered content(SourceFile file, Task task, boolean isTemplate) {
-    SourceLocation start = SourceLocation.startOf(file.path());
-    String text =
-        Layer.isEncrypted(file)
-                || task.node("variable_start_string", "block_start_string").isPresent()
-            ? Unknown.TEXT
-            : file.text().orElse("");
-    List<String> folders =
-        Stream.concat(task.searched("templates").stream(), Stream.of(file.folder())).toList();
-    return isTemplate
-        ? task.scope().render(text, start, name -> files.find(folders, name).flatMap(files::file))
-        : Rendered.of(text, start);
   }
 
   private void file(Task task) {
@@ -280,7 +248,7 @@ final class HostModules {
             .map(Values::text)
             .or(() -> task.value("option").map(it -> "^" + Pattern.quote(Values.text(it)) + " *="))
             .orElse("^" + Pattern.quote(text) + "$");
-    edit(path, replaced, removes(task) ? "" : text, task.doubtedUnless(!needsMatch));
+    edit(path, replaced, task.removes() ? "" : text, task.doubtedUnless(!needsMatch));
   }
 
   private void alterSystem(Task task) {
@@ -324,7 +292,7 @@ final class HostModules {
   private void cron(Task task) {
     String path =
         "/var/spool/cron/" + (task.text("user") + "-" + task.text("name", "job")).replace('/', '-');
-    if (removes(task) || Values.isYes(task.text("disabled"))) {
+    if (task.removes() || Values.isYes(task.text("disabled"))) {
       remove(path, task);
     } else if (!Values.isYes(task.text("env"))) {
       String times =
@@ -355,7 +323,7 @@ final class HostModules {
   private void container(Task task) {
     String folder = Host.resolve("/containers", task.origin().unit());
     String path = Host.resolve(folder, task.text("name") + ".yaml");
-    if (removes(task)) {
+    if (task.removes()) {
       remove(path, task);
     } else if (task.node("image").isPresent() && !task.text("detach").matches("(?i)no|false")) {
       write(path, task, Optional.empty(), () -> composeService(task));
@@ -399,43 +367,5 @@ final class HostModules {
 
   private static String composeValue(Object value) {
     return Values.json(value).replace("$", "$$").replace("$" + Unknown.TEXT, Unknown.TEXT);
-  }
-
-  private void compose(Task task) {
-    String folder = Host.resolve("", task.text("project_src", "project_name"));
-    if (removes(task)) {
-      if (task.origin().isCertain()) {
-        host.stacks.put(folder, List.of());
-      }
-      return;
-    }
-    host.stacks.remove(folder);
-    task.node("definition")
-        .ifPresent(
-            it ->
-                write(
-                    folder + "/compose.yaml",
-                    task,
-                    Optional.empty(),
-                    () -> Rendered.computed(Values.json(task.scope().value(it)), it.place())));
-    start(
-        folder,
-        Values.flatten(task.value("files").stream().toList(), 1).stream()
-            .map(Values::text)
-            .toList());
-    if (host.files.keySet().stream()
-        .noneMatch(it -> it.startsWith(folder + "/") && FileTypes.isYaml(it))) {
-      problems.accept(
-          new ReadProblem(
-              task.at(),
-              "no task copies the Compose file that this one starts; add its `docker compose up` to the deployment's commands"));
-    }
-  }
-
-  private void start(String folder, List<String> names) {
-    List<String> paths = names.stream().map(it -> Host.resolve(folder, it)).toList();
-    if (!paths.isEmpty()) {
-      host.stacks.put(RepositoryPath.folder(paths.get(0)), paths);
-    }
   }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
@@ -32,7 +33,8 @@ record PlaybookCall(
     String limit,
     List<Layer> extraVariables,
     Set<String> tags,
-    Set<String> skippedTags) {
+    Set<String> skippedTags,
+    Map<String, Word> environment) {
   private static final Set<String> SWITCHES =
       Set.of(
           "-b",
@@ -108,10 +110,11 @@ record PlaybookCall(
         Values.isKnown(limit) ? limit : Inventory.ALL,
         extra,
         tags.stream().allMatch(Values::isKnown) ? tags : Set.of(),
-        skipped);
+        skipped,
+        command.variables());
   }
 
-  private static String text(Word word) {
+  static String text(Word word) {
     return word.known()
         .orElseGet(
             () -> word.text().replaceAll("\\$\\{[^}]*}", Matcher.quoteReplacement(Unknown.TEXT)));

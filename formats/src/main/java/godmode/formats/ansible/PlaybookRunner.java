@@ -9,6 +9,7 @@ import godmode.formats.ansible.VariableScope.Level;
 import godmode.formats.jinja.Bindings;
 import godmode.formats.jinja.Unknown;
 import godmode.formats.jinja.Values;
+import godmode.formats.shell.Command;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +41,12 @@ final class PlaybookRunner {
   final ProblemSink problems;
   final Inventory inventory;
 
+  /** The machine that runs Ansible, which is no node. */
+  final Host controller;
+
+  /** The calls of other deploy tools, in order. */
+  final List<Command> commands = new ArrayList<>();
+
   /** The variables that tasks have set on any host. */
   final Set<String> assignedNames = ConcurrentHashMap.newKeySet();
 
@@ -57,7 +64,7 @@ final class PlaybookRunner {
     this.problems = problems;
     this.inventory = new Inventory(call.inventories(), files, call.at());
     this.global =
-        new VariableScope()
+        new VariableScope(new Lookups(files, call.environment()))
             .with(Level.EXTRA, call.extraVariables())
             .with(
                 Level.DEFAULTS,
@@ -69,6 +76,7 @@ final class PlaybookRunner {
                         false,
                         "omit",
                         Task.OMIT)));
+    this.controller = new Host("localhost", call.at(), Optional.empty(), global);
   }
 
   static Optional<ConfigNode> importOf(ConfigNode entry) {
@@ -192,6 +200,10 @@ final class PlaybookRunner {
     return name.equals("localhost") || name.equals("127.0.0.1");
   }
 
+  boolean isController(Host host) {
+    return isLocal(host.name().replace(standIn(""), ""));
+  }
+
   /** The name of the one host that stands for the unknown hosts of a group. */
   private static String standIn(String group) {
     return Unknown.TEXT + "-" + group;
@@ -211,7 +223,13 @@ final class PlaybookRunner {
 
   Host host(String name) {
     return hosts.computeIfAbsent(
-        name, it -> new Host(it, inventory.placeOf(it).orElse(call.at()), global));
+        name,
+        it ->
+            new Host(
+                it,
+                inventory.placeOf(it).orElse(call.at()),
+                HostStages.of(it, inventory, files),
+                global));
   }
 
   synchronized void addToGroup(String host, String group, SourceLocation at) {

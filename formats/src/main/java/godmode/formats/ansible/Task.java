@@ -1,7 +1,9 @@
 package godmode.formats.ansible;
 
+import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
+import godmode.formats.jinja.Rendered;
 import godmode.formats.jinja.Unknown;
 import godmode.formats.jinja.Values;
 import godmode.formats.yaml.ConfigNode;
@@ -32,13 +34,26 @@ record Task(
   private static final Pattern INLINE =
       Pattern.compile("(?<!\\S)(\\w++)=((?:\"[^\"]*+\"|'[^']*+'|\\{\\{[^{}]*+}}|\\S)*+)");
 
+  /** Any other assignment, as in {@code --set a=b}, belongs to the command itself. */
+  private static final Pattern INLINE_OF_COMMAND =
+      Pattern.compile("(?=(?:chdir|creates|removes|executable|warn|stdin)=)" + INLINE.pattern());
+
   /** The arguments of a module, which are written as a mapping or as a text. */
   static ConfigNode argumentsOf(ConfigNode written) {
+    return argumentsOf(written, INLINE);
+  }
+
+  static ConfigNode argumentsOf(String module, ConfigNode written) {
+    return argumentsOf(
+        written, module.equals("command") || module.equals("shell") ? INLINE_OF_COMMAND : INLINE);
+  }
+
+  private static ConfigNode argumentsOf(ConfigNode written, Pattern argument) {
     if (!written.isScalar()) {
       return written;
     }
     List<ConfigNode.Entry> entries = new ArrayList<>();
-    Matcher inline = INLINE.matcher(written.written());
+    Matcher inline = argument.matcher(written.written());
     inline
         .results()
         .forEach(
@@ -76,6 +91,32 @@ record Task(
   /** An argument as a text, which is empty if it is not given. */
   String text(String... names) {
     return value(names).map(Values::text).orElse("");
+  }
+
+  /** The items of an argument, which may be written as a single one. */
+  List<Object> list(String... names) {
+    return Values.flatten(value(names).stream().toList(), 1);
+  }
+
+  List<Rendered> documents(String... names) {
+    return node(names).map(it -> GeneratedYaml.documents(it, scope)).orElse(List.of());
+  }
+
+  boolean removes() {
+    return text("state", "release_state").matches("absent|removed|stopped");
+  }
+
+  Rendered content(SourceFile file, AnsibleFiles files, boolean isTemplate) {
+    SourceLocation start = SourceLocation.startOf(file.path());
+    String text =
+        Layer.isEncrypted(file) || node("variable_start_string", "block_start_string").isPresent()
+            ? Unknown.TEXT
+            : file.text().orElse("");
+    List<String> searched =
+        Stream.concat(searched("templates").stream(), Stream.of(file.folder())).toList();
+    return isTemplate
+        ? scope.render(text, start, name -> files.find(searched, name).flatMap(files::file))
+        : Rendered.of(text, start);
   }
 
   /** The folders to search for files of a kind, such as {@code templates}. */

@@ -8,9 +8,11 @@ import godmode.formats.ansible.VariableScope.Level;
 import godmode.formats.jinja.Jinja;
 import godmode.formats.jinja.Unknown;
 import godmode.formats.jinja.Values;
+import godmode.formats.shell.Word;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +114,7 @@ final class TaskRunner {
               node.below("roles").forEach(it -> listedRole(it, context));
               tasks(node.below("tasks"), context);
               tasks(node.below("post_tasks"), context);
+              noteHandlers(node.below("handlers"), context);
             });
   }
 
@@ -273,6 +276,9 @@ final class TaskRunner {
     if (runner.mayStep(1, context.parents().size())) {
       dependencies(folder).forEach(it -> listedRole(it, context));
       files.named(folder + "/tasks/" + tasksFrom).forEach(it -> include(it, context));
+      files
+          .named(folder + "/handlers/main")
+          .forEach(it -> noteHandlers(files.items(it, problem -> {}), context));
     }
   }
 
@@ -308,7 +314,9 @@ final class TaskRunner {
       }
       for (ConfigNode.Entry entry : node.entries()) {
         String module = entry.key().substring(entry.key().lastIndexOf('.') + 1);
-        if ((CONTROL_MODULES.contains(module) || HostModules.knows(module))
+        if ((CONTROL_MODULES.contains(module)
+                || HostModules.knows(module)
+                || DeployModules.knows(module))
             && (isStatic(module) || isSelected(context))) {
           task(module, entry.value(), node, context);
         }
@@ -324,7 +332,7 @@ final class TaskRunner {
   }
 
   private void task(String module, ConfigNode written, ConfigNode node, Context context) {
-    ConfigNode own = Task.argumentsOf(written);
+    ConfigNode own = Task.argumentsOf(module, written);
     ConfigNode arguments = node.at("args").map(it -> ConfigTreeCopier.over(own, it)).orElse(own);
     List<String> folders = new ArrayList<>(context.folders());
     folders.add(folders.size() - 1, RepositoryPath.folder(node.place().file()));
@@ -385,13 +393,51 @@ final class TaskRunner {
           mayHaveEnded = true;
         }
       }
-      default ->
-          target(task, context)
-              .ifPresent(it -> new HostModules(it, files, runner.problems).apply(task));
+      default -> target(task, context).ifPresent(it -> change(it, task, context));
     }
   }
 
-  /** The host that a task changes; empty for the machine that runs Ansible. */
+  private void change(Host target, Task task, Context context) {
+    if (HostModules.knows(task.module())) {
+      new HostModules(target, files).apply(task);
+    }
+    if (DeployModules.knows(task.module())) {
+      Map<String, Word> environment = new HashMap<>();
+      for (ConfigNode node : context.inherited("environment").toList()) {
+        if (task.scope().value(node) instanceof Map<?, ?> variables) {
+          variables.forEach(
+              (name, value) ->
+                  environment.putIfAbsent(
+                      name.toString(), GeneratedYaml.word(Values.text(value), node.place())));
+        }
+      }
+      boolean isLocal =
+          runner.isController(target)
+              || context.inherited("connection").anyMatch(it -> it.written().equals("local"));
+      new DeployModules(runner, target, isLocal, task, environment).apply();
+    }
+  }
+
+  /** Whether handlers run is unknown, but they show the services that their role looks after. */
+  private void noteHandlers(List<ConfigNode> handlers, Context context) {
+    handlers.stream()
+        .filter(it -> isSelected(context))
+        .flatMap(it -> it.entries().stream())
+        .filter(it -> it.key().matches("(.*\\.)?(service|systemd|systemd_service)"))
+        .flatMap(it -> Task.argumentsOf(it.value()).at("name").stream())
+        .forEach(
+            it ->
+                host.items.add(
+                    new Host.Item(
+                        Host.Kind.HANDLED_SERVICE,
+                        context.scope().text(it),
+                        it.place(),
+                        context.origin())));
+  }
+
+  /**
+   * The host that a task changes. The controller stands for any that the inventory does not list.
+   */
   private Optional<Host> target(Task task, Context context) {
     if (!isFirstHost && context.inherited("run_once").anyMatch(it -> Values.isYes(it.written()))) {
       return Optional.empty();
@@ -404,7 +450,8 @@ final class TaskRunner {
                 .orElse(host.name()))
         .filter(
             it -> it.equals(host.name()) || runner.inventory.hostsOf(Inventory.ALL).contains(it))
-        .map(runner::host);
+        .map(runner::host)
+        .or(() -> Optional.of(runner.controller));
   }
 
   private void join(String member, List<?> groups, Task task) {

@@ -47,11 +47,15 @@ final class VariableScope implements Bindings {
 
   private final EnumMap<Level, Stack> levels;
 
-  VariableScope() {
-    this(new Jinja(), new AtomicLong(), new EnumMap<>(Level.class));
+  final Lookups lookups;
+
+  VariableScope(Lookups lookups) {
+    this(new Jinja(), lookups, new AtomicLong(), new EnumMap<>(Level.class));
   }
 
-  private VariableScope(Jinja jinja, AtomicLong work, EnumMap<Level, Stack> levels) {
+  private VariableScope(
+      Jinja jinja, Lookups lookups, AtomicLong work, EnumMap<Level, Stack> levels) {
+    this.lookups = lookups;
     this.jinja = jinja;
     this.work = work;
     this.levels = levels;
@@ -64,7 +68,7 @@ final class VariableScope implements Bindings {
   VariableScope with(Level level, List<Layer> layers) {
     EnumMap<Level, Stack> extended = new EnumMap<>(levels);
     layers.forEach(it -> extended.put(level, new Stack(it, extended.get(level))));
-    return new VariableScope(jinja, work, extended);
+    return new VariableScope(jinja, lookups, work, extended);
   }
 
   VariableScope withMagic(Map<String, ?> values) {
@@ -77,7 +81,7 @@ final class VariableScope implements Bindings {
     Stream.of(Level.SET_FACT, Level.INCLUDE_VARS)
         .filter(host.levels::containsKey)
         .forEach(it -> extended.put(it, host.levels.get(it)));
-    return new VariableScope(jinja, work, extended);
+    return new VariableScope(jinja, lookups, work, extended);
   }
 
   @Override
@@ -100,6 +104,16 @@ final class VariableScope implements Bindings {
     // Facts are gathered from the running host.
     candidates.add(name.startsWith("ansible_") ? Unknown.VALUE : Values.Absent.UNDEFINED);
     return Unknown.oneOf(candidates);
+  }
+
+  @Override
+  public Optional<Object> apply(
+      String name, List<Object> arguments, Map<String, Object> named, Budget budget) {
+    return lookups.apply(name, arguments, named, this, budget);
+  }
+
+  Object expand(String text, Budget budget) {
+    return jinja.value(text, this, budget);
   }
 
   boolean isExhausted() {
@@ -144,8 +158,23 @@ final class VariableScope implements Bindings {
 
   Rendered render(
       String template, SourceLocation start, Function<String, Optional<SourceFile>> templates) {
+    return bounded(
+        budget -> render(template, start, templates, budget), Rendered.of(Unknown.TEXT, start));
+  }
+
+  Rendered render(
+      String template,
+      SourceLocation start,
+      Function<String, Optional<SourceFile>> templates,
+      Budget budget) {
     Bindings bindings =
         new Bindings() {
+          @Override
+          public Optional<Object> apply(
+              String name, List<Object> arguments, Map<String, Object> named, Budget budget) {
+            return VariableScope.this.apply(name, arguments, named, budget);
+          }
+
           @Override
           public Object get(String name, Budget budget) {
             return VariableScope.this.get(name, budget);
@@ -156,12 +185,10 @@ final class VariableScope implements Bindings {
             return templates.apply(name);
           }
         };
-    return bounded(
-        budget -> jinja.render(template, start, bindings, budget),
-        Rendered.of(Unknown.TEXT, start));
+    return jinja.render(template, start, bindings, budget);
   }
 
-  private Object evaluate(ConfigNode node, Budget budget) {
+  Object evaluate(ConfigNode node, Budget budget) {
     return budget.step(
         () ->
             switch (node.kind()) {
@@ -182,7 +209,7 @@ final class VariableScope implements Bindings {
       return Unknown.VALUE;
     } else if (node.tag().equals("!unsafe")) {
       return text;
-    } else if (node.quoted() || Jinja.isIn(text)) {
+    } else if (node.quoted() || Jinja.isIn(text) || text.equals(Unknown.TEXT)) {
       Object value = jinja.value(text, this, budget);
       return value.equals(Unknown.TEXT) ? Unknown.VALUE : value;
     } else if (node.isNull()) {

@@ -124,16 +124,25 @@ final class ComposeCommand {
   }
 
   /** Detectors recognize Swarm by the keys that Compose ignores. One of them has a default. */
-  private ConfigNode forItsOrchestrator(ConfigNode service) {
+  static ConfigNode forSwarm(ConfigNode service, SourceLocation at) {
     ConfigNode deploy =
         service.at("deploy").orElseGet(() -> ConfigTreeCopier.empty(service.place()));
+    return ConfigTreeCopier.with(
+        service,
+        "deploy",
+        ConfigTreeCopier.with(
+            deploy,
+            "endpoint_mode",
+            deploy.at("endpoint_mode").orElseGet(() -> node(new Word("vip", at)))));
+  }
+
+  private ConfigNode forItsOrchestrator(ConfigNode service) {
     if (isSwarm) {
-      deploy =
-          ConfigTreeCopier.with(
-              deploy,
-              "endpoint_mode",
-              deploy.at("endpoint_mode").orElseGet(() -> node(new Word("vip", command.at()))));
-    } else if (DeployTool.COMPOSE.deploys(command)) {
+      return forSwarm(service, command.at());
+    }
+    ConfigNode deploy =
+        service.at("deploy").orElseGet(() -> ConfigTreeCopier.empty(service.place()));
+    if (DeployTool.COMPOSE.deploys(command)) {
       for (String key :
           List.of("mode", "placement", "update_config", "rollback_config", "endpoint_mode")) {
         deploy = ConfigTreeCopier.without(deploy, key);

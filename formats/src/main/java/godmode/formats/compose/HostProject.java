@@ -130,7 +130,8 @@ public record HostProject(ComposeProject project, Host host) {
               new ComposeService(
                   service.name(),
                   real(service.place()),
-                  ConfigTreeCopier.moved(withUnknownVolumes(doubted(service.tree())), this::real),
+                  ConfigTreeCopier.moved(
+                      forItsOrchestrator(withUnknownVolumes(doubted(service.tree()))), this::real),
                   service.activeProfiles(),
                   Map.of()));
         }
@@ -146,6 +147,12 @@ public record HostProject(ComposeProject project, Host host) {
           real(read.volumes()),
           real(read.configs()),
           problems);
+    }
+
+    private ConfigNode forItsOrchestrator(ConfigNode service) {
+      return host.isSwarmStack(parts.get(0))
+          ? ComposeCommand.forSwarm(service, service.place())
+          : service;
     }
 
     /** Like the volumes of another container, an unknown one may be mounted anywhere. */

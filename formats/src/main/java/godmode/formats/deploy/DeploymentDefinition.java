@@ -151,4 +151,17 @@ public record DeploymentDefinition(
   public List<String> scripts() {
     return DefinitionPrinter.scripts(commands);
   }
+
+  /** The same deployment, with further commands at its end. */
+  public DeploymentDefinition plus(List<Command> more) {
+    return new DeploymentDefinition(
+        environment,
+        ground,
+        at,
+        Stream.concat(commands.stream(), more.stream()).toList(),
+        gitOpsRoots,
+        renderedFiles,
+        isNamedByPipeline,
+        isComplete);
+  }
 }

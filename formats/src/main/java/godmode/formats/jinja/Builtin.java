@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * One call of an operator, filter, test ({@code is name}) or method ({@code .name}). What is not
- * listed here is unknown, which includes all lookups.
+ * listed here is unknown.
  */
 final class Builtin {
   private final String name;
@@ -122,6 +122,13 @@ final class Builtin {
                   : Values.flatten(List.of(items(), Values.items(at(1))), 1);
       case "string" -> text(0);
       case "trim", ".strip" -> text(0).strip();
+      case "indent" -> {
+        int width = Math.toIntExact((Long) at(1, "width", 4L));
+        budget.spend(Math.max(0, width) * (text(0).lines().count() + 1));
+        String margin = " ".repeat(width);
+        yield (holds(at(2, "first", false)) ? margin : "")
+            + text(0).replaceAll("\n(?=.)", "\n" + margin);
+      }
       case "to_json" -> Values.json(subject);
       case "list", ".keys" -> items();
       case ".values" -> List.copyOf(((Map<?, ?>) subject).values());

@@ -55,6 +55,12 @@ final class Frame implements Bindings {
     return outer.template(name);
   }
 
+  @Override
+  public Optional<Object> apply(
+      String name, List<Object> arguments, Map<String, Object> named, Budget budget) {
+    return outer.apply(name, arguments, named, budget);
+  }
+
   /** Sets one name, or unpacks a list into several. */
   void set(String targets, Object value) {
     String[] names = targets.replaceAll("[()\\s]", "").split(",", -1);
@@ -133,6 +139,7 @@ final class Frame implements Bindings {
     if (term.kind() == Term.Kind.FUNCTION && get(term.name(), budget) instanceof Macro macro) {
       return macro.call(arguments, named);
     }
-    return new Builtin(term.name(), arguments, named, budget).apply();
+    return apply(term.name(), arguments, named, budget)
+        .orElseGet(() -> new Builtin(term.name(), arguments, named, budget).apply());
   }
 }

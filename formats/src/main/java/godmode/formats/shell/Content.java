@@ -65,26 +65,45 @@ public sealed interface Content {
     /** The text as YAML, with positions in real files and {@code ${NAME}} for unknown parts. */
     public YamlFile yaml() {
       // Pieces that continue a document cannot be parsed on their own.
-      List<Word> parts = new ArrayList<>();
-      for (Word piece : pieces) {
-        int last = parts.size() - 1;
-        if (last < 0
-            || piece.marked().startsWith("---")
-            || parts.get(last).marked().endsWith("---\n")) {
-          parts.add(piece);
-        } else {
-          parts.set(
-              last, new Word(parts.get(last).marked() + piece.marked(), parts.get(last).at()));
+      List<YamlFile> files = new ArrayList<>();
+      int start = 0;
+      for (int end = 1; end <= pieces.size(); end++) {
+        if (end == pieces.size()
+            || pieces.get(end).marked().startsWith("---")
+            || pieces.get(end - 1).marked().endsWith("---\n")) {
+          files.add(new Text(pieces.subList(start, end)).parsedTogether());
+          start = end;
         }
       }
-      List<YamlFile> files =
-          parts.stream().map(part -> YamlReader.read(part.at(), part.text())).toList();
       return new YamlFile(
           files.get(0).file(),
           files.stream().flatMap(file -> file.documents().stream()).toList(),
           files.stream().flatMap(file -> file.problems().stream()).toList(),
           files.stream().flatMap(file -> file.notices().stream()).toList(),
           files.stream().anyMatch(YamlFile::templated));
+    }
+
+    private YamlFile parsedTogether() {
+      Word whole = whole();
+      YamlFile yaml = YamlReader.read(whole.at(), whole.text());
+      if (pieces.size() == 1) {
+        return yaml;
+      }
+      List<SourceLocation> origins = new ArrayList<>();
+      for (Word piece : pieces) {
+        long breaks = piece.marked().chars().filter(c -> c == '\n').count();
+        for (int i = 0; i < breaks; i++) {
+          origins.add(new SourceLocation(piece.at().file(), piece.at().line() + i, 1));
+        }
+      }
+      origins.add(origin(origins.size() + 1));
+      return yaml.moved(
+          at -> {
+            SourceLocation line =
+                origins.get(
+                    Math.max(0, Math.min(at.line() - whole.at().line(), origins.size() - 1)));
+            return new SourceLocation(line.file(), line.line(), at.column());
+          });
     }
   }
 }

@@ -162,6 +162,16 @@ public final class Shell {
     disk.copies.put(Disk.key(copy), original);
   }
 
+  /** Provides a file that something other than a script has written. */
+  public void provide(String path, Content content) {
+    scope
+        .resolve(path)
+        .ifPresent(
+            it ->
+                guarded(
+                    at, () -> disk.write(it, new Piped(content, "cat"), /* appends= */ false, at)));
+  }
+
   /** A path that no script has used yet. */
   public String temporaryPath() {
     return "/tmp/generated-" + ++temporaryFiles;

@@ -1,7 +1,9 @@
 package godmode.formats.yaml;
 
+import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -34,5 +36,19 @@ public record YamlFile(
   /** The values of the documents. */
   public List<ConfigNode> roots() {
     return documents.stream().map(YamlDocument::root).toList();
+  }
+
+  /** The same documents and problems at other places. */
+  public YamlFile moved(UnaryOperator<SourceLocation> move) {
+    UnaryOperator<ReadProblem> moved =
+        it -> new ReadProblem(move.apply(it.at()), it.what(), it.isDetail(), it.kind());
+    return new YamlFile(
+        file,
+        documents.stream()
+            .map(it -> new YamlDocument(it.index(), ConfigTreeCopier.moved(it.root(), move)))
+            .toList(),
+        problems.stream().map(moved).toList(),
+        notices.stream().map(moved).toList(),
+        templated);
   }
 }

@@ -3,6 +3,7 @@ package godmode.formats.ansible;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.formats.MemorySnapshot;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GuessedCallTest {
@@ -17,5 +18,17 @@ class GuessedCallTest {
     assertThat(GuessedCall.of(GuessedCall.playbooks(snapshot), new AnsibleFiles(snapshot)))
         .extracting(it -> it.call().limit())
         .containsExactly("all:!next");
+  }
+
+  @Test
+  void each_of_several_inventories_names_its_deployment() {
+    MemorySnapshot snapshot = new MemorySnapshot();
+    snapshot.with("site.yml", "- {hosts: all, roles: [db]}\n");
+    List.of("inventories/east.ini", "inventories/west/hosts.ini", "hosts-north", "inventories/prod")
+        .forEach(it -> snapshot.with(it, "[db]\na\n"));
+
+    assertThat(AnsibleReader.guessedDeployments(snapshot))
+        .extracting(it -> it.environment().name())
+        .containsExactlyInAnyOrder("east", "west", "north", "production");
   }
 }

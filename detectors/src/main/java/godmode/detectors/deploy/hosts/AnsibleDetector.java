@@ -86,7 +86,7 @@ public final class AnsibleDetector implements Detector {
     }
     for (AnsibleRun run : repository.of(AnsibleRun.class)) {
       if (run.isDefined()) {
-        SystemdApplications.report(run, id(), catalog, sink);
+        HostServices.report(run, id(), HostedStore.of(repository, catalog), sink);
         reportUnread(run, repository, catalog, sink);
       }
     }
@@ -240,9 +240,12 @@ public final class AnsibleDetector implements Detector {
                             + " is not in the repository; install it there with `ansible-galaxy`",
                         ACCESSORY_ROLE.matcher(role.name()).find()
                             || InstalledServer.byRoleName(role.name(), catalog).isPresent()));
-    Stream.concat(
+    Stream.of(
             roles,
+            run.hosts().stream()
+                .flatMap(it -> HostServices.unread(it, HostedStore.of(repository, catalog))),
             HostContainers.of(repository).stream().flatMap(it -> it.project().problems().stream()))
+        .flatMap(problems -> problems)
         .distinct()
         .forEach(
             it ->

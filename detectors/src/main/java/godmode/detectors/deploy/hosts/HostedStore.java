@@ -59,7 +59,10 @@ public final class HostedStore {
                 .filter(it -> seen.add(List.of(it.host(), it.technology().id())))
                 .collect(
                     Collectors.groupingBy(
-                        it -> nameOf(run.isDefined() ? firstOfPlay(it, servers) : it, all),
+                        it ->
+                            run.nameOn(
+                                it.host(),
+                                nameOf(run.isDefined() ? firstOfPlay(it, servers) : it, all)),
                         TreeMap::new,
                         Collectors.toList()))
                 .forEach((name, members) -> stores.add(new HostedStore(name, run, members))));

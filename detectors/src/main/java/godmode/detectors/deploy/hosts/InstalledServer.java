@@ -127,7 +127,45 @@ record InstalledServer(
                 it.sign() == Sign.CLUSTER_SETTING
                     ? order.size()
                     : order.indexOf(it.origin().role())));
+    if (run.isDefined()) {
+      Stream.concat(
+              services.stream().filter(it -> it.origin().isCertain()),
+              SupervisedProgram.on(host).stream()
+                  .map(
+                      it ->
+                          new Host.Item(
+                              Host.Kind.SERVICE, it.name(), it.line().at(), it.file().origin())))
+          .filter(it -> !rolesWithContainers.contains(it.origin().role()))
+          .forEach(it -> ofService(host, it, catalog, servers));
+    }
     return servers;
+  }
+
+  /** A server from a download or from the machine's image shows only in the name of its service. */
+  private static void ofService(
+      Host host, Host.Item service, TechnologyLookup catalog, List<InstalledServer> servers) {
+    if (servers.stream().noneMatch(it -> it.runsAs(service.name()))) {
+      store(productOf(service.name()), catalog)
+          .ifPresent(
+              it ->
+                  servers.add(
+                      new InstalledServer(
+                          host, it, Sign.ROLE_NAME, service.origin(), service.at())));
+    }
+  }
+
+  private static String productOf(String service) {
+    String name =
+        PACKAGE_ENDING
+            .matcher(SupervisedProgram.stem(service).replace(Unknown.TEXT, "0").replace('_', '-'))
+            .replaceFirst("")
+            .replaceFirst("^(mongo|mysql)d$", "$1");
+    return ALIASES.getOrDefault(name, name);
+  }
+
+  boolean runsAs(String service) {
+    String product = productOf(service);
+    return product.equals(technology.id()) || product.equals(BASES.get(technology.id()));
   }
 
   private static void ofClusterFile(
