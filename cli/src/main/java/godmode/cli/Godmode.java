@@ -75,10 +75,11 @@ public final class Godmode implements Callable<Integer> {
    * @return the exit code
    */
   public static int run(PrintWriter out, PrintWriter err, RunContext context, String... args) {
-    if (!JsonFallback.isRequested(args)) {
+    JsonFallback json = new JsonFallback(out, err, args);
+if (!json.isRequested()) {
       return execute(out, err, context, args);
     }
-    JsonFallback json = new JsonFallback(out, err);
+    
     // The other commands that take long print their partial results after Ctrl-C.
     InterruptSignal interrupt =
         InterruptSignal.running(
