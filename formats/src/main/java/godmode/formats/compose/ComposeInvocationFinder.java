@@ -1,5 +1,10 @@
 package godmode.formats.compose;
 
+import godmode.formats.shell.Options;
+import godmode.formats.shell.Mention;
+import godmode.formats.shell.TextVariables;
+import godmode.formats.shell.Word;
+import java.util.stream.Stream;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.formats.FileTypes;
@@ -28,19 +33,9 @@ public final class ComposeInvocationFinder {
           "yaml",
           "service");
 
-  /**
-   * Matches {@code -f compose.prod.yml}, or {@code -c} of {@code docker stack deploy}; group 1 is
-   * the path.
-   */
-  private static final Pattern FILE_OPTION =
-      Pattern.compile("(?<!\\S)(?:-f|-c|--file|--compose-file)[= ]++[\"']?([\\w./-]++)");
+  private static final String[] FILE_OPTIONS = {"-f", "-c", "--file", "--compose-file"};
 
-  /**
-   * Matches {@code COMPOSE_FILE=a.yml:b.yml} in a shell, a Makefile or YAML, unless a variable
-   * continues it; group 1 is the list.
-   */
-  private static final Pattern FILE_VARIABLE =
-      Pattern.compile("\\bCOMPOSE_FILE *+[:?]?[=:] *+[\"']?([\\w./:;-]++)(?![$\\w])");
+  
 
   private final RepositorySnapshot snapshot;
 
@@ -83,15 +78,9 @@ public final class ComposeInvocationFinder {
     List<List<String>> lists = new ArrayList<>();
     for (SourceFile script : snapshot.files()) {
       String text = isScript(script) ? script.text().orElse("") : "";
-      if (text.contains("COMPOSE_FILE")) {
-        FILE_VARIABLE
-            .matcher(text)
-            .results()
-            // The separator is a colon, or a semicolon on Windows.
-            .map(it -> existing(List.of(it.group(1).split("[:;]", -1)), script.folder()))
-            .filter(paths -> paths.size() > 1)
-            .forEach(lists::add);
-      }
+      TextVariables.assignedTo("COMPOSE_FILE", text).stream()
+// The separator is a colon, or a semicolon on Windows.
+.map(it -> existing(List.of(it.split("[:;]", -1)), script.folder())).filter(paths -> paths.size() > 1).forEach(lists::add);
     }
     return lists;
   }
@@ -101,41 +90,27 @@ public final class ComposeInvocationFinder {
     return EXTENSIONS.contains(FileTypes.extension(file.path())) && file.size() < 200_000;
   }
 
-  private List<List<String>> scan() {
-    List<List<String>> fileLists = new ArrayList<>();
-    for (SourceFile script : snapshot.files()) {
-      if (isScript(script) && script.text().filter(FILE_OPTION.asPredicate()).isPresent()) {
-        // Joins the lines that end with a backslash.
-        String text = script.text().orElse("").replaceAll("\\\\\\r?\\n", " ");
-        for (String command : text.split("[\\n;&|]", -1)) {
-          List<String> files = files(command, script.folder());
-          if (files.size() > 1) {
-            fileLists.add(files);
-          }
-        }
-      }
-    }
-    return fileLists;
-  }
+private List<List<String>> scan() {
+List<List<String>> fileLists = new ArrayList<>();
+for (SourceFile script : snapshot.files()) {
+String text = isScript(script) ? script.text().orElse("") : "";
+if (mayNameFiles(text)) {
+Mention.in(script.path(), text, ComposeInvocationFinder::mayNameFiles).stream().filter(command -> mayNameFiles(command.words().toString())).map(command -> existing(files(command), script.folder())).filter(files -> files.size() > 1).forEach(fileLists::add);
+}
+}
+return fileLists;
+}
 
-  /**
-   * The YAML files of a command, relative to its script or to the root; empty if one is missing.
-   */
-  private List<String> files(String command, String folder) {
-    // Other programs, such as kubectl, have an option -f too.
-    if (!command.toLowerCase(Locale.ROOT).contains("compose") && !command.contains("stack")) {
-      return List.of();
-    }
-    List<String> writtenPaths =
-        FILE_OPTION
-            .matcher(command)
-            .results()
-            .map(option -> option.group(1))
-            .filter(FileTypes::isYaml)
-            .distinct()
-            .toList();
-    return existing(writtenPaths, folder);
-  }
+/** Other programs, such as kubectl, have an option -f too. */
+private static boolean mayNameFiles(String text) {
+return Stream.of(FILE_OPTIONS).anyMatch(text::contains) && (text.contains("stack") || text.toLowerCase(Locale.ROOT).contains("compose"));
+}
+
+  private static List<String> files(Mention command) {
+// A wrapper ends its own options with "--".
+List<Word> words = command.words().stream().filter(it -> !it.text().equals("--")).toList();
+return Options.of(words, Set.of()).values(FILE_OPTIONS).stream().flatMap(it -> it.known().stream()).filter(it -> FileTypes.isYaml(it) && !it.contains(" ")).distinct().toList();
+}
 
   /**
    * The paths resolved against the script's folder, or else against the root; empty unless all

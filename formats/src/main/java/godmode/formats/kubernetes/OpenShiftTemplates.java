@@ -1,5 +1,7 @@
 package godmode.formats.kubernetes;
 
+import godmode.formats.shell.Mention;
+import godmode.formats.shell.Unknowns;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
@@ -8,7 +10,7 @@ import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.releases.ReferencedCharts;
 import godmode.formats.shell.Options;
-import godmode.formats.shell.ScriptCommands;
+
 import godmode.formats.shell.Word;
 import godmode.formats.variables.EnvFile;
 import godmode.formats.variables.Variables;
@@ -34,17 +36,9 @@ import java.util.stream.Stream;
 final class OpenShiftTemplates {
 
   // Throughout this class, Environment.DEFAULT means that a name or a path suggests no environment.
-  /**
-   * Matches a command such as {@code oc -n shop process -f app.yaml}. Group 1 holds the options
-   * before the subcommand.
-   */
-  private static final Pattern COMMAND =
-      Pattern.compile(
-          "\\boc((?:\\h++--?[\\w-]++(?:[= ](?!process|new-app)(?:\\$\\{\\{[^{}\\n]*+}}|\\S)++)?)*+)"
-              + "\\h++(?:process|new-app)\\b"
-              + ScriptCommands.ARGUMENTS);
+  
 
-  private static final Pattern SCRIPT_VARIABLE = Pattern.compile(ScriptCommands.ANY_VARIABLE);
+  private static final Pattern SCRIPT_VARIABLE = Pattern.compile(Unknowns.SHOWN);
 
   /** The names of parameters whose value is usually that of the environment. */
   private static final Pattern ENVIRONMENT_PARAMETER =
@@ -122,21 +116,12 @@ final class OpenShiftTemplates {
     return Set.copyOf(usedFiles);
   }
 
-  private void readCommands(SourceFile script) {
-    String text = script.text().orElse("");
-    List<MatchResult> matches = ScriptCommands.find("oc ", COMMAND, text);
-    if (matches.isEmpty()) {
-      return;
-    }
-    ScriptCommands commands = new ScriptCommands(script.path(), text);
-    for (MatchResult match : matches) {
-      if (!commands.isInComment(match.start())) {
-        addCalls(
-            script,
-            Options.of(commands.words(match.start(1), match.end()), CommandOutputs.SWITCHES));
-      }
-    }
-  }
+private void readCommands(SourceFile script) {
+for (Mention call : Mention.callsOf("oc", script.path(), script.text().orElse(""))) {
+Options options = Options.of(call.words(), CommandOutputs.SWITCHES);
+if (!call.isInComment() && options.argument(0).map(Word::text).filter(Set.of("process", "new-app")::contains).isPresent()) { addCalls(script, options); }
+}
+}
 
   private void addCalls(SourceFile script, Options command) {
     Map<String, ConfigNode> inlineParameters = OpenShiftTemplate.parametersIn(command);

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /** One call of {@code helm}. */
 public final class HelmCommand {
-  private static final Set<String> RENDERING = Set.of("install", "upgrade", "template");
+  static final Set<String> RENDERING = Set.of("install", "upgrade", "template");
 
   /** Options without a value. */
   static final Set<String> SWITCHES =
@@ -79,6 +79,10 @@ public final class HelmCommand {
     this.command = command;
     this.options = command.options(SWITCHES);
     this.repositories = repositories;
+addRepository(options, repositories);
+}
+
+static void addRepository(Options options, Map<String, String> repositories) {
     List<Word> words = options.arguments();
     if (words.size() > 3
         && words.get(0).text().equals("repo")

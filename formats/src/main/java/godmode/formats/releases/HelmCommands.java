@@ -1,11 +1,13 @@
 package godmode.formats.releases;
 
+import godmode.formats.shell.Mention;
+import godmode.formats.shell.Unknowns;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.helm.ChartName;
 import godmode.formats.shell.Options;
-import godmode.formats.shell.ScriptCommands;
+
 import godmode.formats.shell.Word;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
@@ -24,20 +26,9 @@ import java.util.regex.Pattern;
  */
 final class HelmCommands {
 
-  /**
-   * Matches {@code helm --debug upgrade ...}; group 1 is the subcommand, and group 2 its arguments.
-   */
-  private static final Pattern COMMAND =
-      Pattern.compile(
-          "\\bhelm3?(?:\\s+--?[\\w-]+(?:[= ][^\\s-]\\S*)?)*\\s+(upgrade|install|template)\\b"
-              + "("
-              + ScriptCommands.ARGUMENTS
-              + ")");
+  
 
-  /** Matches {@code helm repo add NAME URL}; group 1 is the name, and group 2 the address. */
-  private static final Pattern REPOSITORY =
-      Pattern.compile(
-          "\\bhelm3?\\s+repo\\s+add\\s+(?:--\\S+\\s+)*([\\w.-]+)\\s+[\"']?([^\\s\"']+)");
+  
 
   /**
    * The path of a values file with one variable, such as {@code values-$STAGE.yaml}. Groups 1 and 2
@@ -45,7 +36,7 @@ final class HelmCommands {
    */
   private static final Pattern VARYING_PATH =
       Pattern.compile(
-          "(?:\\./)?(\\w[\\w./-]*+)" + ScriptCommands.ANY_VARIABLE + "([\\w./-]*\\.ya?ml)");
+          "(?:\\./)?(\\w[\\w./-]*+)" + Unknowns.SHOWN + "([\\w./-]*\\.ya?ml)");
 
   /** The path of the file that contains the commands. */
   private final String file;
@@ -70,28 +61,20 @@ final class HelmCommands {
       ReferenceResolver references,
       Map<String, ChartName> vendored,
       boolean deploys) {
-    List<MatchResult> matches = ScriptCommands.find("helm", COMMAND, text);
-    if (matches.isEmpty()) {
-      return List.of();
-    }
-    HelmCommands commands = new HelmCommands(file, references);
-    ScriptCommands.find("helm", REPOSITORY, text)
-        .forEach(repoAdd -> commands.addressesByAlias.put(repoAdd.group(1), repoAdd.group(2)));
-    ScriptCommands script = new ScriptCommands(file, text);
-    List<ChartReference> charts = new ArrayList<>();
-    for (MatchResult match : matches) {
-      Options command =
-          Options.of(script.words(match.start(2), match.end(2)), HelmCommand.SWITCHES);
-      // Only a command that changes a cluster installs: not "helm template", a dry run or a
-      // comment.
-      boolean installs =
-          deploys
-              && !match.group(1).equals("template")
-              && !match.group(2).contains("--dry-run")
-              && !script.isInComment(match.start());
-      charts.addAll(commands.references(command, vendored, installs));
-    }
-    return charts;
+    List<Mention> calls = Mention.callsOf("helm", file, text);
+HelmCommands commands = new HelmCommands(file, references);
+calls.forEach(call -> HelmCommand.addRepository(Options.of(call.words(), HelmCommand.SWITCHES), commands.addressesByAlias));
+List<ChartReference> charts = new ArrayList<>();
+for (Mention call : calls) {
+Options options = Options.of(call.words(), HelmCommand.SWITCHES);
+String subcommand = options.argument(0).map(Word::text).orElse("");
+if (HelmCommand.RENDERING.contains(subcommand)) {
+boolean installs = deploys && !subcommand.equals("template") && !options.has("--dry-run") && !call.isInComment();
+List<Word> operands = options.arguments().stream().skip(1).toList();
+charts.addAll(commands.references(new Options(options.all(), operands), vendored, installs));
+}
+}
+return charts;
   }
 
   private List<ChartReference> references(
@@ -157,7 +140,7 @@ final class HelmCommands {
   /** The chart of the repository at a path, as seen from the script or a folder above it. */
   private Optional<String> folder(String chartArgument) {
     // A leading variable, as in $ROOT/charts/shop, is assumed to name one of these folders.
-    String path = chartArgument.replaceFirst("^" + ScriptCommands.ANY_VARIABLE + "/", "");
+    String path = chartArgument.replaceFirst("^" + Unknowns.SHOWN + "/", "");
     for (String from = RepositoryPath.folder(file); ; from = RepositoryPath.folder(from)) {
       Optional<String> chartFolder = RepositoryPath.resolve(from, path).filter(references::isChart);
       if (chartFolder.isPresent() || from.isEmpty()) {
@@ -198,7 +181,7 @@ final class HelmCommands {
               ? variable.group(1) + variant + variable.group(2)
               : option.text();
       for (String path : paths.split(",", -1)) {
-        values.file(path.replaceFirst("^" + ScriptCommands.ANY_VARIABLE + "/", ""), option.at());
+        values.file(path.replaceFirst("^" + Unknowns.SHOWN + "/", ""), option.at());
       }
     }
     for (CommandValues.Setter setter : CommandValues.Setter.values()) {

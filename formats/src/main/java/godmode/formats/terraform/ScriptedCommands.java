@@ -1,5 +1,10 @@
 package godmode.formats.terraform;
 
+import godmode.formats.shell.Options;
+import godmode.formats.shell.Mention;
+import godmode.formats.shell.Unknowns;
+import godmode.formats.shell.TextVariables;
+import godmode.formats.shell.Word;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.formats.FileTypes;
 import godmode.formats.yaml.ConfigNode;
@@ -35,39 +40,18 @@ final class ScriptedCommands {
       List<String> variableFiles,
       Optional<String> workspace) {}
 
-  /**
-   * Matches a variable of a shell, Make, GitHub Actions, Azure Pipelines or a Go template: {@code
-   * $STAGE}, {@code ${STAGE}}, {@code $(STAGE)} or {@code ${{ env.STAGE }}}.
-   */
-  private static final Pattern VARIABLE =
-      Pattern.compile(
-          "\\$?\\{\\{([^{}\\n]{1,80})}}|\\$\\$?(?:\\{([^{}\\n]{1,80})}|\\(([^()\\n]{1,80})\\)|(\\w+|[*@]))");
+  
 
-  /** Captures a path in a command, which ends at a space or at punctuation of the script. */
-  private static final String PATH = "[\"']?([^\\s;&|),\\]]+)";
+  
 
-  /** Matches {@code -var-file=prod.tfvars}; group 1 is the path. */
-  private static final Pattern VAR_FILE = Pattern.compile("-var-file[\"']?(?:=|\\s+)" + PATH);
+  
 
-  /**
-   * Matches {@code cd infra}, {@code -chdir=infra} or Jenkins's {@code dir('infra')}; group 1 is
-   * the path.
-   */
-  private static final Pattern CHANGE_DIRECTORY =
-      Pattern.compile("(?:\\b(?:cd|pushd)\\s+|-chdir=|\\bdir\\s?\\()" + PATH);
+  private static final Pattern MATTERS = Pattern.compile("-var-file|\\b(cd|pushd)\\s");
 
-  /**
-   * Matches a line that assigns a path, such as {@code export VARS=env/prod.tfvars} or {@code DIR:
-   * infra/app}; group 1 is the name and group 2 the path.
-   */
-  private static final Pattern ASSIGNMENT =
-      Pattern.compile(
-          "(?m)^[ \\t]*+(?:export |local |readonly )?(\\w+)(?: *[:?]?= *|: +)(\\S*(?:/|\\.tfvars)\\S*)[ \\t]*$");
+  
 
-  /** Matches comments, and commands such as linters that take variable files but deploy nothing. */
-  private static final Pattern OTHER_PURPOSE =
-      Pattern.compile(
-          "\\s*+#.*|.*\\b(tflint|tfsec|checkov|trivy|packer|(terraform|tofu) test)\\b.*");
+  /** Matches commands such as linters, which take variable files but deploy nothing. */
+private static final Pattern OTHER_PURPOSE = Pattern.compile("\\b(tflint|tfsec|checkov|trivy|packer|(terraform|tofu) test)\\b");
 
   /** Matches the key for a pipeline step's directory, such as {@code working-directory}. */
   private static final Pattern DIRECTORY_KEY =
@@ -109,20 +93,7 @@ final class ScriptedCommands {
   }
 
   private void read(String text) {
-    ASSIGNMENT
-        .matcher(withPlaceholders(text))
-        .results()
-        .collect(
-            Collectors.groupingBy(
-                match -> match.group(1),
-                Collectors.mapping(match -> match.group(2), Collectors.toSet())))
-        .forEach(
-            (name, values) -> {
-              // A variable with several values stays a placeholder, because any of them may apply.
-              if (values.size() == 1) {
-                pathsByVariable.put(name, values.iterator().next());
-              }
-            });
+    pathsByVariable.putAll(TextVariables.constants(withPlaceholders(text), value -> value.contains("/") || value.contains(".tfvars")));
     if (!FileTypes.isYaml(file.path())) {
       readScript(text, /* startDirectory= */ "");
       return;
@@ -195,23 +166,26 @@ final class ScriptedCommands {
     }
     boolean isMakefile = file.name().matches("(?i)(gnu)?makefile.*|.*\\.(mk|make)|justfile");
     String directory = startDirectory;
-    // Joins continued lines, which end with a backslash, or with a backtick in PowerShell.
-    for (String line : withPlaceholders(text).replaceAll("[\\\\`]\\r?\\n", " ").lines().toList()) {
-      directory = isMakefile ? startDirectory : directory;
-      if (!OTHER_PURPOSE.matcher(line).matches()) {
-        for (String command : line.split("&&|\\|\\||;", -1)) {
-          Matcher directoryChange = CHANGE_DIRECTORY.matcher(command);
-          String commandDirectory =
-              directoryChange.find() ? path(directoryChange.group(1)) : directory;
-          add(commandDirectory, VAR_FILE.matcher(command).results().map(match -> match.group(1)));
-          // Unlike cd, -chdir applies to its own command only.
-          directory = command.contains("-chdir=") ? directory : commandDirectory;
-        }
-      }
-    }
-  }
+int line = 0;
+// Jenkins changes the directory with dir('infra').
+String script = withPlaceholders(text).replaceAll("\\bdir\\s?\\(", "cd ");
+for (Mention call : Mention.in(file.path(), script, MATTERS.asPredicate().and(OTHER_PURPOSE.asPredicate().negate()))) {
+directory = isMakefile && call.line() != line ? startDirectory : directory;
+line = call.line();
+if (!call.isInComment()) {
+directory = call.words().stream().map(Word::text).dropWhile(word -> !word.matches("(\\S*\\W)?(cd|pushd)")).skip(1).findFirst().map(this::path).orElse(directory);
+Options options = optionsOf(call);
+add(options.last("-chdir").map(it -> path(it.text())).orElse(directory), options.values("-var-file").stream().map(Word::text));
+}
+}
+}
 
-  private void add(String directory, Stream<String> rawPaths) {
+/** Options also count in a variable or a list, as in {@code ARGS=-var-file=a} and {@code ["-var-file=a"]}. */
+private static Options optionsOf(Mention call) {
+return Options.of(call.words().stream().filter(word -> !word.text().equals("--") && !word.text().contains(" ")).flatMap(word -> word.split(',', 0).stream()).map(word -> new Word(word.text().replaceAll("^.+(?=-var-file|-chdir=)|].*", ""), word.at())).toList(), Set.of());
+}
+
+private void add(String directory, Stream<String> rawPaths) {
     List<String> variableFiles = new ArrayList<>();
     rawPaths.map(this::path).filter(path -> !path.isEmpty()).forEach(variableFiles::add);
     if (!variableFiles.isEmpty()) {
@@ -233,16 +207,8 @@ final class ScriptedCommands {
   }
 
   private static String withPlaceholders(String text) {
-    return VARIABLE.matcher(text).replaceAll(ScriptedCommands::placeholder);
+    return Unknowns.replaced(TextVariables.marked(text), "<$1>");
   }
 
-  /**
-   * Turns {@code ${STAGE:-dev}}, {@code ${{ env.STAGE }}} or {@code {{.STAGE}}} into {@code
-   * <STAGE>}.
-   */
-  private static String placeholder(MatchResult variable) {
-    String name =
-        variable.group().replaceFirst(":-.*", "").replaceFirst("^[\\s${(]*+(env)?\\.", "");
-    return "<" + name.replaceAll("\\W", "") + ">";
-  }
+  
 }

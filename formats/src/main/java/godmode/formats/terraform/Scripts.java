@@ -1,5 +1,7 @@
 package godmode.formats.terraform;
 
+import java.util.stream.Collectors;
+import godmode.formats.shell.TextVariables;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.formats.FileTypes;
@@ -71,20 +73,7 @@ final class Scripts {
     return valuesByVariable.computeIfAbsent(variable, this::findAssignedValues);
   }
 
-  private Set<String> findAssignedValues(String variable) {
-    // Matches NAME=value, NAME := value and NAME: value, but not ${NAME:=x}; group 1 is the value.
-    Pattern assignment =
-        Pattern.compile(
-            "(?<![\\w${.-])"
-                + Pattern.quote(variable)
-                + "(?::[ \\t]++| ?[:?]?= ?)[\"']?([^\\s\"';]*)");
-    Set<String> values = new TreeSet<>();
-    for (SourceFile file : files()) {
-      String text = file.text().orElse("");
-      if (text.contains(variable)) {
-        assignment.matcher(text).results().forEach(match -> values.add(match.group(1)));
-      }
-    }
-    return values;
-  }
+private Set<String> findAssignedValues(String variable) {
+return files().stream().flatMap(file -> TextVariables.assignedTo(variable, file.text().orElse("")).stream()).map(value -> value.split(";", -1)[0]).collect(Collectors.toCollection(TreeSet::new));
+}
 }
