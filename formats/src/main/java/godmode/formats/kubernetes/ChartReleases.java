@@ -359,22 +359,17 @@ final class ChartReleases implements ReferenceResolver {
 
   private Optional<RenderedChart> renderLocal(
       String folder, ChartReference reference, Environment environment) {
-    List<ConfigNode> values = new ArrayList<>();
     for (ConfigNode layer : reference.values()) {
       if (layer.isUnresolved()) {
         problems.accept(
             new ReadProblem(layer.place(), layer.reason() + ", so its values are missing"));
-      } else {
-        values.add(layer);
-      }
+      } 
     }
     releasedChartFolders.add(folder);
     return charts.release(
         folder,
         orByValues(environment, reference),
-        values,
-        new ReleaseName(reference.release(), reference.namespace()),
-        /* lacksValues= */ values.size() < reference.values().size());
+        reference.values(), new ReleaseName(reference.release(), reference.namespace()));
   }
 
   /** Whether some release names the chart in a folder, also one that is switched off. */

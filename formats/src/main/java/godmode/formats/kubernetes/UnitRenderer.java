@@ -164,39 +164,14 @@ final class UnitRenderer {
                     new ReadProblem(
                         reference.at(),
                         "objects of this release were skipped, because a variable decides their names")));
-    List<ConfigNode> documents =
-        chart.documents().stream()
-            .map(
-                document ->
-                    ConfigTreeCopier.change(
-                        document, "spec", spec -> withoutOverridableSize(spec, reference)))
-            .toList();
+    
     // A chart is rendered for the namespace "default" if its release names none.
-    return ManifestFile.deployed(ManifestFile.objectsOf(documents)).stream()
+    return ManifestFile.deployed(ManifestFile.objectsOf(chart.documents())).stream()
         .map(it -> it.namespace().equals("default") ? it.in("") : it)
         .toList();
   }
 
-  /**
-   * A values file that cannot be read may override any default. Without all of them no object would
-   * be left, so only the size is given up, on which most conclusions rest.
-   */
-  private ConfigNode withoutOverridableSize(ConfigNode spec, ChartReference reference) {
-    Optional<ConfigNode> unread =
-        reference.values().stream().filter(ConfigNode::isUnresolved).findFirst();
-    ConfigNode changed = spec;
-    for (String key :
-        unread.isPresent() ? List.of("replicas", "instances", "minReplicas") : List.<String>of()) {
-      changed =
-          ConfigTreeCopier.change(
-              changed, key, size -> isDefault(size) ? unread.orElseThrow() : size);
-    }
-    return changed;
-  }
+  
 
-  private boolean isDefault(ConfigNode value) {
-    String file = value.place().cited().file();
-    return RepositoryPath.name(file).equals("values.yaml")
-        && charts.isChart(RepositoryPath.folder(file));
-  }
+
 }

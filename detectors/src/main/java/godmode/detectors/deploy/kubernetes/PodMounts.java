@@ -20,7 +20,7 @@ final class PodMounts {
   private PodMounts() {}
 
   static Mount of(VolumeMount mount, Workload workload, ObjectReferenceResolver references) {
-    Optional<Volume> volume = volume(mount, references);
+    Optional<Volume> volume = mount.isUnreadable() ? Optional.empty() : volume(mount, references);
     Mount.Kind kind;
     if (mount.isUnreadable()) {
       // A mount is undefined if no volume has its name, and otherwise only of unknown source.
