@@ -129,8 +129,9 @@ final class DefinitionPrinter {
         .filter(
             tool ->
                 switch (tool) {
-                  case KUBECTL, KUSTOMIZE -> false;
-                  case HELM -> variable.startsWith("HELM_");
+                  case KUSTOMIZE -> false;
+case KUBECTL -> variable.equals("KUBECONFIG");
+                  case HELM -> variable.matches("HELM_.*|KUBECONFIG");
                   case TERRAFORM -> variable.matches("TF_(VAR_.*|WORKSPACE|CLI_ARGS.*)");
                   case CLOUDFORMATION, SAM -> variable.matches("SAM_.*|AWS_.*REGION");
                   case HELMFILE, COMPOSE, SWARM, TERRAGRUNT, ANSIBLE -> true;

@@ -105,8 +105,7 @@ final class CommandOutputs {
               .flatMap(
                   found ->
                       renderer
-                          .release(found.reference().orIn(contextNamespace), found.file())
-                          .map(List::of)
+                          .release(found.reference().orIn(contextNamespace), found.file()).map(unit -> List.of(unit.on(found.kubeContext())))
                           .orElseGet(
                               () ->
                                   unknown(

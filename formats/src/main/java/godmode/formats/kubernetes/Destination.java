@@ -15,15 +15,18 @@ import java.util.Optional;
  * @param requests the objects that make a controller apply the unit; for a chart that Kustomize
  *     renders, those of its kustomization
  * @param generated the Applications that its ApplicationSets generate
+ * @param context the cluster that a command sends it to; empty if none is named
  */
 public record Destination(
     String namespace,
     List<Applier> appliers,
     Optional<ChartReference> release,
     List<Request> requests,
-    List<KubernetesObject> generated) {
+    List<KubernetesObject> generated, String context) {
   static final Destination UNKNOWN =
       new Destination("", List.of(), Optional.empty(), List.of(), List.of());
+
+Destination(String namespace, List<Applier> appliers, Optional<ChartReference> release, List<Request> requests, List<KubernetesObject> generated) { this(namespace, appliers, release, requests, generated, /* context= */ ""); }
 
   public Destination {
     appliers = List.copyOf(appliers);
@@ -34,9 +37,9 @@ public record Destination(
   /** The same destination, with a namespace if it has none yet. */
   Destination orIn(String defaultNamespace) {
     return namespace.isEmpty()
-        ? new Destination(defaultNamespace, appliers, release, requests, generated)
-        : this;
-  }
+        ? new Destination(defaultNamespace, appliers, release, requests, generated, context) : this; }
+
+Destination on(String newContext) { return new Destination(namespace, appliers, release, requests, generated, newContext); }
 
   /** The cluster of a unit that is applied once; empty for the one that commands address. */
   String cluster() {

@@ -135,4 +135,7 @@ public record KubernetesObjects(
   public Evidence.Source source() {
     return new Evidence.Source(unit, SourceFileKind.CLUSTER, environment);
   }
+
+/** The same objects in the cluster of a context. */
+KubernetesObjects on(String context) { return to(destination.on(context)); }
 }

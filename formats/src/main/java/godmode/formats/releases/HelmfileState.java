@@ -1,5 +1,6 @@
 package godmode.formats.releases;
 
+import java.util.stream.Stream;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.ProblemSink;
@@ -239,4 +240,9 @@ final class HelmfileState {
         .filter(handler -> !handler.equals("Error"))
         .isPresent();
   }
+
+/** The context that a release, its environment or the defaults name; empty if there is none. */
+String kubeContext(ConfigNode release) {
+return Stream.of(Optional.of(release), root().at("environments").flatMap(it -> it.at(environment)), root().at("helmDefaults")).flatMap(Optional::stream).flatMap(it -> it.text("kubeContext").stream()).findFirst().orElse("");
+}
 }

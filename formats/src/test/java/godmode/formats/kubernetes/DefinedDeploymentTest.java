@@ -129,7 +129,12 @@ class DefinedDeploymentTest {
       helm install db charts/store && helm upgrade db charts/store --set size=3 => /db=3
       helm install db charts/store && helm install db charts/store -n b => /db=1 b/db=1
       helm template db charts/store | kubectl -n shop apply -f - => shop/db=1
-      helmfile -e prod apply => /one=3 /two=2
+      helm install db charts/store --kube-context a; helm install db charts/store --kube-context b --set size=3 => /db=1 /db=3
+          KUBECONFIG=a/config kubectl apply -f docs; kubectl --kubeconfig b/config apply -f later.yaml => /a=2 /a=4
+          kubectl config use-context a; kubectl apply -f docs; kubectl --context a apply -f later.yaml => /a=4
+          for c in a b; do aws eks update-kubeconfig --name $c; kubectl apply -f docs; done; kubectl scale sts/a --replicas=8 => /a=2 /a=8
+          helmfile -e prod apply --context 1; helmfile -e prod apply --context 2 => /one=3 /two=2
+          helmfile -e prod apply => /one=3 /two=2
       helmfile -e prod -n x -l tier=data --state-values-set size=9 sync => x/one=9
       kubectl apply -f docs => /a=2
       SIZE=5 envsubst < base/c.yaml | kubectl apply -f - => /c=5
@@ -159,7 +164,8 @@ class DefinedDeploymentTest {
       helm install db charts/store $MORE => /db=?
       helm upgrade db charts/store --reuse-values => /db=?
       helm install db charts/stor => ''
-      helm install db $CHART => ''
+      helm install db charts/store -f sizes/large.yaml; helm install db charts/store -f sizes/small.yaml => /db=2
+          helm install db $CHART => ''
       helmfile -e $STAGE apply => ''
       helmfile -e absent apply => ''
       kubectl apply -f absent -f docs => /a=2

@@ -34,7 +34,8 @@ public final class AppliedPathsDetector implements Detector {
       KubernetesObjects objects, EvidenceSink.Scoped objectsSink) {
     List<Claim> claims = new ArrayList<>();
     objects.namespace().ifPresent(namespace -> claims.add(new Claim.NamespaceSeen(namespace)));
-    for (Destination.Applier applier : objects.destination().appliers()) {
+    if (!objects.destination().context().isEmpty()) { claims.add(new Claim.KubeContextSeen(objects.destination().context())); }
+for (Destination.Applier applier : objects.destination().appliers()) {
       claims.add(new Claim.Applied(applier.root(), applier.at(), applier.cluster()));
     }
     objects.start().ifPresent(at -> claims.forEach(claim -> objectsSink.stated(claim, at)));
