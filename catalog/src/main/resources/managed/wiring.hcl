@@ -159,7 +159,7 @@ wiring "aws_instance" "AWS::EC2::Instance" {
       known(children(it[0], it[1])) ? length(children(it[0], it[1])) > 0 : false
     ]))
     role = or(tags.Name, "")
-    spot = instance_market_options.market_type == "spot"
+    spot = instance_market_options != null && or(instance_market_options.market_type, "spot") == "spot"
   }
   nat {
     noun         = "NAT instance"
@@ -202,6 +202,7 @@ wiring "aws_elastic_beanstalk_environment" "AWS::ElasticBeanstalk::Environment" 
 }
 
 wiring "google_compute_instance" {
+  source = "repo:hashicorp/terraform-provider-google@e03b7622a26c:website/docs/r/compute_instance.html.markdown"
   forwards = [{ from = network_interface.access_config.nat_ip }]
   machine {
     spot    = scheduling.provisioning_model == "SPOT" || or(scheduling.preemptible, false)
@@ -218,6 +219,7 @@ wiring "azurerm_network_interface" {
 }
 
 wiring "azurerm_linux_virtual_machine" "azurerm_windows_virtual_machine" "digitalocean_droplet" "hcloud_server" {
+  source = "repo:hashicorp/terraform-provider-azurerm@69697b7fe6a9:website/docs/r/linux_virtual_machine.html.markdown"
   forwards = [{ from = network_interface_ids }]
   machine {
     spot    = priority == "Spot"
@@ -376,6 +378,7 @@ wiring "google_container_cluster" {
 }
 
 wiring "google_container_node_pool" {
+  source = "repo:hashicorp/terraform-provider-google@e03b7622a26c:website/docs/r/container_node_pool.html.markdown"
   pools = [{
     of      = cluster
     zones   = or(node_locations, linked(cluster, "google_container_cluster").gke_zones)
@@ -385,6 +388,7 @@ wiring "google_container_node_pool" {
 }
 
 wiring "terraform-google-modules/kubernetes-engine/google" "terraform-google-modules/kubernetes-engine/google//modules/private-cluster" {
+  source = "repo:terraform-google-modules/terraform-google-kubernetes-engine@bb176b213d8c:README.md"
   cluster {
     counts_per_zone = true
     noun            = "GKE cluster"
@@ -408,6 +412,7 @@ wiring "aws_eks_cluster" "AWS::EKS::Cluster" {
 
 # Without a fix, a cluster is not judged, but workloads may run on it instead of on another cluster.
 wiring "terraform-aws-modules/eks/aws" {
+  source = "repo:terraform-aws-modules/terraform-aws-eks@bef29c4d9523:modules/eks-managed-node-group/README.md"
   cluster { noun = "EKS cluster" }
   pools = concat(
     [for it in values(or(eks_managed_node_groups, {})) : { spot = or(it.capacity_type, eks_managed_node_group_defaults.capacity_type) == "SPOT" }],

@@ -76,10 +76,10 @@ public final class Godmode implements Callable<Integer> {
    */
   public static int run(PrintWriter out, PrintWriter err, RunContext context, String... args) {
     JsonFallback json = new JsonFallback(out, err, args);
-if (!json.isRequested()) {
+    if (!json.isRequested()) {
       return execute(out, err, context, args);
     }
-    
+
     // The other commands that take long print their partial results after Ctrl-C.
     InterruptSignal interrupt =
         InterruptSignal.running(

@@ -1,23 +1,21 @@
 package godmode.cli;
 
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.util.Map;
-import java.nio.file.Files;
+import godmode.engine.UserError;
+import godmode.engine.files.ReportFile;
 import godmode.templates.json.ErrorJson;
 import java.io.IOException;
-import java.nio.file.InvalidPathException;
-import java.nio.file.attribute.BasicFileAttributes;
-import godmode.engine.files.ReportFile;
-import godmode.engine.UserError;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.util.Collections;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -30,37 +28,49 @@ final class JsonFallback {
   private final StringWriter diagnostics = new StringWriter();
   private final boolean wantsOutput;
 
-/** The requested files as they were at the start. One that has changed since holds a result. */
-private final Map<String, String> versionsByFile = new LinkedHashMap<>();
+  /** The requested files as they were at the start. One that has changed since holds a result. */
+  private final Map<String, String> versionsByFile = new LinkedHashMap<>();
 
-private boolean hasOutput;
+  private boolean hasOutput;
   private boolean isFinished;
 
-JsonFallback(PrintWriter out, PrintWriter err, String... args) {
-this.out = out; this.err = err;
-List<String> formats = formatsIn(args);
-this.wantsOutput = formats.stream().anyMatch("json"::equalsIgnoreCase);
-formats.stream().filter(it -> it.matches("(?i)json=.+")).map(it -> it.substring("json=".length())).forEach(file -> versionsByFile.put(file, version(file)));
-}
+  JsonFallback(PrintWriter out, PrintWriter err, String... args) {
+    this.out = out;
+    this.err = err;
+    List<String> formats = formatsIn(args);
+    this.wantsOutput = formats.stream().anyMatch("json"::equalsIgnoreCase);
+    formats.stream()
+        .filter(it -> it.matches("(?i)json=.+"))
+        .map(it -> it.substring("json=".length()))
+        .forEach(file -> versionsByFile.put(file, version(file)));
+  }
 
   /** Reads the raw arguments, because a usage error can stop the parser before the format. */
-private static List<String> formatsIn(String... args) {
-List<String> formats = new ArrayList<>();
-for (int index = 0; index < args.length && !args[index].equals("--"); index++) {
-if (args[index].startsWith("--format=")) { formats.add(args[index].substring("--format=".length())); }
-else if (index > 0 && args[index - 1].equals("--format")) { formats.add(args[index]); }
-}
-return formats;
-}
+  private static List<String> formatsIn(String... args) {
+    List<String> formats = new ArrayList<>();
+    for (int index = 0; index < args.length && !args[index].equals("--"); index++) {
+      if (args[index].startsWith("--format=")) {
+        formats.add(args[index].substring("--format=".length()));
+      } else if (index > 0 && args[index - 1].equals("--format")) {
+        formats.add(args[index]);
+      }
+    }
+    return formats;
+  }
 
-private static String version(String file) {
-try {
-BasicFileAttributes attributes = Files.readAttributes(Path.of(file), BasicFileAttributes.class);
-return attributes.fileKey() + " " + attributes.lastModifiedTime();
-} catch (IOException | InvalidPathException e) { return ""; }
-}
+  private static String version(String file) {
+    try {
+      BasicFileAttributes attributes =
+          Files.readAttributes(Path.of(file), BasicFileAttributes.class);
+      return attributes.fileKey() + " " + attributes.lastModifiedTime();
+    } catch (IOException | InvalidPathException e) {
+      return "";
+    }
+  }
 
-boolean isRequested() { return wantsOutput || !versionsByFile.isEmpty(); }
+  boolean isRequested() {
+    return wantsOutput || !versionsByFile.isEmpty();
+  }
 
   PrintWriter out() {
     return wantsOutput ? writingTo(this::print, out) : out;
@@ -104,19 +114,29 @@ boolean isRequested() { return wantsOutput || !versionsByFile.isEmpty(); }
             .toList();
     try {
       String document = ErrorJson.of(exitCode, messages);
-if (exitCode != ExitCode.OK.value()) { versionsByFile.forEach((file, before) -> writeUnlessChanged(file, before, document)); }
-if (wantsOutput && !hasOutput) { out.print(document); out.flush(); }
+      if (exitCode != ExitCode.OK.value()) {
+        versionsByFile.forEach((file, before) -> writeUnlessChanged(file, before, document));
+      }
+      if (wantsOutput && !hasOutput) {
+        out.print(document);
+        out.flush();
+      }
     } catch (IOException e) {
-      throw new UncheckedIOException(e); } }
+      throw new UncheckedIOException(e);
+    }
+  }
 
-private void writeUnlessChanged(String file, String before, String document) {
-try {
-// A pipe or a device does not show whether it has received a result.
-if (version(file).equals(before) && (before.isEmpty() || Files.isRegularFile(Path.of(file)))) { ReportFile.write(Path.of(file), document); }
-} catch (UserError | InvalidPathException e) {
-// The run has already failed and said why, often because of this very file.
-}
-}
+  private void writeUnlessChanged(String file, String before, String document) {
+    try {
+      // A pipe or a device does not show whether it has received a result.
+      if (version(file).equals(before)
+          && (before.isEmpty() || Files.isRegularFile(Path.of(file)))) {
+        ReportFile.write(Path.of(file), document);
+      }
+    } catch (UserError | InvalidPathException e) {
+      // The run has already failed and said why, often because of this very file.
+    }
+  }
 
   private static PrintWriter writingTo(Consumer<String> sink, PrintWriter target) {
     return new PrintWriter(

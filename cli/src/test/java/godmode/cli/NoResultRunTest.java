@@ -1,11 +1,11 @@
 package godmode.cli;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,18 +64,23 @@ class NoResultRunTest {
     assertThat(run.err()).doesNotContain("no components found");
   }
 
-@Test void a_file_gets_the_error_in_place_of_a_stale_result_and_keeps_a_failing_result() throws IOException {
-Path file = folder.resolve("reports/Review.txt");
-Repository shop = new Repository(folder).with("compose.yaml", "services: {db: {image: 'postgres:16', command: -c fsync=off}}");
+  @Test
+  void a_file_gets_the_error_in_place_of_a_stale_result_and_keeps_a_failing_result()
+      throws IOException {
+    Path file = folder.resolve("reports/Review.txt");
+    Repository shop =
+        new Repository(folder)
+            .with("compose.yaml", "services: {db: {image: 'postgres:16', command: -c fsync=off}}");
 
-assertThat(shop.command("check", "--fail-on=info", "--format=json=" + file).code()).isEqualTo(1);
-assertThat(file).content().contains("findings");
+    assertThat(shop.command("check", "--fail-on=info", "--format=json=" + file).code())
+        .isEqualTo(1);
+    assertThat(file).content().contains("findings");
 
-assertThat(shop.command("check", "--color=pink", "--format", "json=" + file).out()).isEmpty();
-assertThat(file).content().contains("godmode/error/1", "pink");
+    assertThat(shop.command("check", "--color=pink", "--format", "json=" + file).out()).isEmpty();
+    assertThat(file).content().contains("godmode/error/1", "pink");
 
-Files.delete(file);
-assertThat(shop.command("check", "--env=mars", "--format=json=" + file).code()).isEqualTo(2);
-assertThat(file).content().contains("godmode/error/1", "mars");
-}
+    Files.delete(file);
+    assertThat(shop.command("check", "--env=mars", "--format=json=" + file).code()).isEqualTo(2);
+    assertThat(file).content().contains("godmode/error/1", "mars");
+  }
 }

@@ -141,7 +141,8 @@ public final class DetectorRunner {
             problem.what(),
             problem.isDetail(),
             /* isAdvisory= */ problem.kind() == ProblemKind.STAND_IN_NAME
-                || problem.kind() == ProblemKind.UNUSABLE,
+                || problem.kind() == ProblemKind.UNUSABLE
+                || problem.kind() == ProblemKind.UNAPPLIED_PATCH,
             /* isLeftOut= */ problem.kind() == ProblemKind.NOT_DEPLOYED),
         at,
         READER,

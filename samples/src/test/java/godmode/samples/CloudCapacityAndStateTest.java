@@ -199,4 +199,27 @@ class CloudCapacityAndStateTest {
         .as(run.err())
         .contains("production 3");
   }
+
+  @Test
+  void market_options_without_a_type_mean_spot() throws IOException {
+    String code =
+        """
+    resource "aws_instance" "cheap" {
+      ebs_block_device { device_name = "/dev/sdf" }
+      instance_market_options {
+        spot_options { max_price = 0.01 }
+      }
+    }
+    resource "aws_instance" "regular" {
+      ebs_block_device { device_name = "/dev/sdf" }
+    }
+    resource "aws_db_instance" "orders" { engine = "postgres" }
+    """;
+
+    assertThat(rows(report("check", "main.tf", code).path("findings"), "rule", "component"))
+        .filteredOn(it -> it.startsWith("service-spot-only"))
+        .singleElement()
+        .asString()
+        .contains("cheap");
+  }
 }

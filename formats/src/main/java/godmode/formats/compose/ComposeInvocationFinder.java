@@ -1,19 +1,18 @@
 package godmode.formats.compose;
 
-import godmode.formats.shell.Options;
-import godmode.formats.shell.Mention;
-import godmode.formats.shell.TextVariables;
-import godmode.formats.shell.Word;
-import java.util.stream.Stream;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.formats.FileTypes;
 import godmode.formats.RepositoryPath;
+import godmode.formats.shell.Mention;
+import godmode.formats.shell.Options;
+import godmode.formats.shell.TextVariables;
+import godmode.formats.shell.Word;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the files that scripts and instructions combine: {@code docker compose -f a -f b}. */
@@ -34,8 +33,6 @@ public final class ComposeInvocationFinder {
           "service");
 
   private static final String[] FILE_OPTIONS = {"-f", "-c", "--file", "--compose-file"};
-
-  
 
   private final RepositorySnapshot snapshot;
 
@@ -79,8 +76,10 @@ public final class ComposeInvocationFinder {
     for (SourceFile script : snapshot.files()) {
       String text = isScript(script) ? script.text().orElse("") : "";
       TextVariables.assignedTo("COMPOSE_FILE", text).stream()
-// The separator is a colon, or a semicolon on Windows.
-.map(it -> existing(List.of(it.split("[:;]", -1)), script.folder())).filter(paths -> paths.size() > 1).forEach(lists::add);
+          // The separator is a colon, or a semicolon on Windows.
+          .map(it -> existing(List.of(it.split("[:;]", -1)), script.folder()))
+          .filter(paths -> paths.size() > 1)
+          .forEach(lists::add);
     }
     return lists;
   }
@@ -90,27 +89,36 @@ public final class ComposeInvocationFinder {
     return EXTENSIONS.contains(FileTypes.extension(file.path())) && file.size() < 200_000;
   }
 
-private List<List<String>> scan() {
-List<List<String>> fileLists = new ArrayList<>();
-for (SourceFile script : snapshot.files()) {
-String text = isScript(script) ? script.text().orElse("") : "";
-if (mayNameFiles(text)) {
-Mention.in(script.path(), text, ComposeInvocationFinder::mayNameFiles).stream().filter(command -> mayNameFiles(command.words().toString())).map(command -> existing(files(command), script.folder())).filter(files -> files.size() > 1).forEach(fileLists::add);
-}
-}
-return fileLists;
-}
+  private List<List<String>> scan() {
+    List<List<String>> fileLists = new ArrayList<>();
+    for (SourceFile script : snapshot.files()) {
+      String text = isScript(script) ? script.text().orElse("") : "";
+      if (mayNameFiles(text)) {
+        Mention.in(script.path(), text, ComposeInvocationFinder::mayNameFiles).stream()
+            .filter(command -> mayNameFiles(command.words().toString()))
+            .map(command -> existing(files(command), script.folder()))
+            .filter(files -> files.size() > 1)
+            .forEach(fileLists::add);
+      }
+    }
+    return fileLists;
+  }
 
-/** Other programs, such as kubectl, have an option -f too. */
-private static boolean mayNameFiles(String text) {
-return Stream.of(FILE_OPTIONS).anyMatch(text::contains) && (text.contains("stack") || text.toLowerCase(Locale.ROOT).contains("compose"));
-}
+  /** Other programs, such as kubectl, have an option -f too. */
+  private static boolean mayNameFiles(String text) {
+    return Stream.of(FILE_OPTIONS).anyMatch(text::contains)
+        && (text.contains("stack") || text.toLowerCase(Locale.ROOT).contains("compose"));
+  }
 
   private static List<String> files(Mention command) {
-// A wrapper ends its own options with "--".
-List<Word> words = command.words().stream().filter(it -> !it.text().equals("--")).toList();
-return Options.of(words, Set.of()).values(FILE_OPTIONS).stream().flatMap(it -> it.known().stream()).filter(it -> FileTypes.isYaml(it) && !it.contains(" ")).distinct().toList();
-}
+    // A wrapper ends its own options with "--".
+    List<Word> words = command.words().stream().filter(it -> !it.text().equals("--")).toList();
+    return Options.of(words, Set.of()).values(FILE_OPTIONS).stream()
+        .flatMap(it -> it.known().stream())
+        .filter(it -> FileTypes.isYaml(it) && !it.contains(" "))
+        .distinct()
+        .toList();
+  }
 
   /**
    * The paths resolved against the script's folder, or else against the root; empty unless all

@@ -130,7 +130,7 @@ final class DefinitionPrinter {
             tool ->
                 switch (tool) {
                   case KUSTOMIZE -> false;
-case KUBECTL -> variable.equals("KUBECONFIG");
+                  case KUBECTL -> variable.equals("KUBECONFIG");
                   case HELM -> variable.matches("HELM_.*|KUBECONFIG");
                   case TERRAFORM -> variable.matches("TF_(VAR_.*|WORKSPACE|CLI_ARGS.*)");
                   case CLOUDFORMATION, SAM -> variable.matches("SAM_.*|AWS_.*REGION");

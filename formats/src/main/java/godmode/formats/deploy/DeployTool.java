@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 public enum DeployTool {
   HELM("helm", "install|upgrade", "repo add"),
   HELMFILE("helmfile", "apply|sync", ""),
-  KUBECTL("kubectl|oc", "apply|create|replace", "config set-context|config use-context|project|set image|scale|patch"),
+  KUBECTL(
+      "kubectl|oc",
+      "apply|create|replace",
+      "config set-context|config use-context|project|set image|scale|patch"),
   KUSTOMIZE("kustomize", "", "edit"),
   COMPOSE("docker-compose|podman-compose|docker compose|podman compose", "up", ""),
   SWARM("docker stack", "deploy|up", ""),

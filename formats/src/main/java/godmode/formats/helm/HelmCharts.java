@@ -1,15 +1,15 @@
 package godmode.formats.helm;
 
-import java.util.HashSet;
-import godmode.formats.yaml.ConfigTreeCopier;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.yaml.ConfigNode;
+import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -136,38 +136,61 @@ public final class HelmCharts {
   }
 
   /**
- * What a chart of the repository deploys under another name and with other values.
- *
- * @param values override the chart's own, highest precedence first; those that could not be read are unresolved
- * @return empty if there is no chart in the folder
- */
-public Optional<RenderedChart> release(String folder, Environment environment, List<ConfigNode> values, ReleaseName release) {
-Optional<ConfigNode> unread = values.stream().filter(ConfigNode::isUnresolved).findFirst();
-List<ConfigNode> own = values.stream().filter(it -> !it.isUnresolved()).toList();
-return charts.in(folder).map(chart -> {
-List<ConfigNode> files = new ArrayList<>(own);
-files.add(chart.values());
-RenderedChart result = render(chart, environment, List.copyOf(files), release, unread.isPresent());
-if (unread.isEmpty()) { return result; }
-files.add(own.size(), UndecidedValues.all(defaultsWithSubcharts(chart, new HashSet<>())));
-RenderedChart probe = new ChartRendering(charts, templates, cache, chart, environment, files, release, /* lacksValues= */ true).result(unused -> {});
-return new OverridableFields(unread.get(), own).hiddenIn(result, probe);
-});
-}
+   * What a chart of the repository deploys under another name and with other values.
+   *
+   * @param values override the chart's own, highest precedence first; those that could not be read
+   *     are unresolved
+   * @return empty if there is no chart in the folder
+   */
+  public Optional<RenderedChart> release(
+      String folder, Environment environment, List<ConfigNode> values, ReleaseName release) {
+    Optional<ConfigNode> unread = values.stream().filter(ConfigNode::isUnresolved).findFirst();
+    List<ConfigNode> own = values.stream().filter(it -> !it.isUnresolved()).toList();
+    return charts
+        .in(folder)
+        .map(
+            chart -> {
+              List<ConfigNode> files = new ArrayList<>(own);
+              files.add(chart.values());
+              RenderedChart result =
+                  render(chart, environment, List.copyOf(files), release, unread.isPresent());
+              if (unread.isEmpty()) {
+                return result;
+              }
+              files.add(
+                  own.size(), UndecidedValues.all(defaultsWithSubcharts(chart, new HashSet<>())));
+              RenderedChart probe =
+                  new ChartRendering(
+                          charts,
+                          templates,
+                          cache,
+                          chart,
+                          environment,
+                          files,
+                          release,
+                          /* lacksValues= */ true)
+                      .result(unused -> {});
+              return new OverridableFields(unread.get(), own).hiddenIn(result, probe);
+            });
+  }
 
-private ConfigNode defaultsWithSubcharts(Chart chart, Set<String> expandedFolders) {
-Map<String, Chart> subcharts = new TreeMap<>();
-if (expandedFolders.add(chart.folder())) {
-charts.unlisted(chart).forEach(it -> subcharts.put(it.name(), it));
-for (ConfigNode dependency : chart.dependencies()) {
-charts.dependency(chart, dependency).ifPresent(it -> subcharts.put(dependency.text("alias").orElse(it.name()), it));
-}
-}
-SourceLocation at = chart.values().place();
-List<ConfigNode.Entry> entries = new ArrayList<>();
-subcharts.forEach((key, it) -> entries.add(new ConfigNode.Entry(key, at, defaultsWithSubcharts(it, expandedFolders))));
-return ConfigTreeCopier.over(chart.values(), ConfigNode.mapping(at, entries));
-}
+  private ConfigNode defaultsWithSubcharts(Chart chart, Set<String> expandedFolders) {
+    Map<String, Chart> subcharts = new TreeMap<>();
+    if (expandedFolders.add(chart.folder())) {
+      charts.unlisted(chart).forEach(it -> subcharts.put(it.name(), it));
+      for (ConfigNode dependency : chart.dependencies()) {
+        charts
+            .dependency(chart, dependency)
+            .ifPresent(it -> subcharts.put(dependency.text("alias").orElse(it.name()), it));
+      }
+    }
+    SourceLocation at = chart.values().place();
+    List<ConfigNode.Entry> entries = new ArrayList<>();
+    subcharts.forEach(
+        (key, it) ->
+            entries.add(new ConfigNode.Entry(key, at, defaultsWithSubcharts(it, expandedFolders))));
+    return ConfigTreeCopier.over(chart.values(), ConfigNode.mapping(at, entries));
+  }
 
   /**
    * Renders a chart from outside the repository, using its downloaded copy. If it is not rendered,
@@ -220,7 +243,11 @@ return ConfigTreeCopier.over(chart.values(), ConfigNode.mapping(at, entries));
                     ClusterEnablingValues.of(chart, charts, snapshot)
                         .flatMap(
                             values ->
-                                release(folder, Environment.CLUSTER_MODE, List.of(values), AS_SHIPPED)));
+                                release(
+                                    folder,
+                                    Environment.CLUSTER_MODE,
+                                    List.of(values),
+                                    AS_SHIPPED)));
     List<ReadProblem> defaultProblems = problemsOfDefaults.getOrDefault(folder, List.of());
     // The mode counts only if it skips no template that the defaults render.
     boolean isComplete =

@@ -29,11 +29,23 @@ public final class UndecidedValues {
   }
 
   /** The defaults with each value unknown, including the empty ones that stand for a section. */
-static ConfigNode all(ConfigNode defaults) {
-return ConfigNode.mapping(defaults.place(), defaults.entries().stream().filter(entry -> !NAMES.contains(entry.key())).map(entry -> ConfigTreeCopier.entry(entry, entry.value().entries().isEmpty() ? ConfigNode.unresolved(entry.keyPlace(), "", chosen("unread values may set it")) : all(entry.value()))).toList());
-}
+  static ConfigNode all(ConfigNode defaults) {
+    return ConfigNode.mapping(
+        defaults.place(),
+        defaults.entries().stream()
+            .filter(entry -> !NAMES.contains(entry.key()))
+            .map(
+                entry ->
+                    ConfigTreeCopier.entry(
+                        entry,
+                        entry.value().entries().isEmpty()
+                            ? ConfigNode.unresolved(
+                                entry.keyPlace(), "", chosen("unread values may set it"))
+                            : all(entry.value())))
+            .toList());
+  }
 
-private static ConfigNode changes(ConfigNode values, ConfigNode defaults) {
+  private static ConfigNode changes(ConfigNode values, ConfigNode defaults) {
     if (!values.isMapping()) {
       return ConfigNode.unresolved(
           values.place(),

@@ -1,5 +1,6 @@
 package godmode.formats.kubernetes;
 
+import godmode.core.assembly.evidence.ProblemKind;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import godmode.formats.helm.NonChartGoTemplates;
@@ -141,7 +142,8 @@ final class ApplicationSetTemplates {
             problems.accept(
                 new ReadProblem(
                     text.get().place(),
-                    "the templatePatch was not applied, because " + unknown.reason())));
+                    "the templatePatch was not applied, because " + unknown.reason(),
+                    ProblemKind.UNAPPLIED_PATCH)));
     return unknownSource.isEmpty() && patch.isMapping()
         ? ConfigTreeCopier.over(patch, application)
         : application;

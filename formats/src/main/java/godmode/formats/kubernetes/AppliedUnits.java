@@ -1,17 +1,17 @@
 package godmode.formats.kubernetes;
 
-import java.util.HashMap;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import godmode.formats.helm.ChartName;
-import godmode.formats.releases.ReferencedCharts;
 import godmode.formats.releases.ChartReference;
+import godmode.formats.releases.ReferencedCharts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,11 +69,19 @@ final class AppliedUnits {
                 target.namespace(),
                 target.appliers(),
                 target.release(),
-                target.requests(), generated, target.context())));
+                target.requests(),
+                generated,
+                target.context())));
   }
 
   private static String key(KubernetesObjects unit, KubernetesObject object) {
-    return unit.destination().context() + " " + unit.destination().cluster() + " " + object.group() + " " + object.renamed().identity();
+    return unit.destination().context()
+        + " "
+        + unit.destination().cluster()
+        + " "
+        + object.group()
+        + " "
+        + object.renamed().identity();
   }
 
   /** Follows all requests, and returns what is deployed in the end. */
@@ -99,8 +107,18 @@ final class AppliedUnits {
       }
     }
     List<KubernetesObjects> parts = NamespaceSplitter.apart(merged(withoutReplaced()));
-boolean hasOneCluster = parts.stream().map(it -> it.destination().context()).distinct().count() <= 1;
-return parts.stream().map(it -> hasOneCluster || it.destination().context().isEmpty() ? it.on("") : it.part(it.unit() + " on cluster " + it.destination().context(), it.objects(), it.absent())).toList();
+    boolean hasOneCluster =
+        parts.stream().map(it -> it.destination().context()).distinct().count() <= 1;
+    return parts.stream()
+        .map(
+            it ->
+                hasOneCluster || it.destination().context().isEmpty()
+                    ? it.on("")
+                    : it.part(
+                        it.unit() + " on cluster " + it.destination().context(),
+                        it.objects(),
+                        it.absent()))
+        .toList();
   }
 
   /**
@@ -128,7 +146,9 @@ return parts.stream().map(it -> hasOneCluster || it.destination().context().isEm
                       unit.destination().namespace(),
                       appliers,
                       unit.release(),
-                      List.of(request), List.of(), holder.destination().context())
+                      List.of(request),
+                      List.of(),
+                      holder.destination().context())
                   .orIn(application.map(GitOpsApplication::namespace).orElse(""))));
     }
   }
@@ -145,32 +165,51 @@ return parts.stream().map(it -> hasOneCluster || it.destination().context().isEm
   }
 
   /** Identifies the release of a unit, if it is one and has a name. */
-static Optional<String> releaseKey(KubernetesObjects unit) {
-Destination target = unit.destination();
-return unit.release().filter(it -> !it.release().isEmpty()).map(it -> List.of(target.context(), target.cluster(), target.namespace(), it.release(), it.folder(), it.chart().map(ChartName::name)).toString());
-}
+  static Optional<String> releaseKey(KubernetesObjects unit) {
+    Destination target = unit.destination();
+    return unit.release()
+        .filter(it -> !it.release().isEmpty())
+        .map(
+            it ->
+                List.of(
+                        target.context(),
+                        target.cluster(),
+                        target.namespace(),
+                        it.release(),
+                        it.folder(),
+                        it.chart().map(ChartName::name))
+                    .toString());
+  }
 
-/** A step that godmode does not see may have changed the cluster between the two commands. */
-private void reportLostValues(KubernetesObjects earlier, KubernetesObjects later) {
-if (later.destination().requests().isEmpty() && !valuesFiles(later).containsAll(valuesFiles(earlier))) {
-problems.accept(new ReadProblem(earlier.release().orElseThrow().at(), "a later command installs this release with other values, and only that one is reviewed; if their clusters differ, name them with --kube-context"));
-}
-}
+  /** A step that godmode does not see may have changed the cluster between the two commands. */
+  private void reportLostValues(KubernetesObjects earlier, KubernetesObjects later) {
+    if (later.destination().requests().isEmpty()
+        && !valuesFiles(later).containsAll(valuesFiles(earlier))) {
+      problems.accept(
+          new ReadProblem(
+              earlier.release().orElseThrow().at(),
+              "a later command installs this release with other values, and only that one is reviewed; if their clusters differ, name them with --kube-context"));
+    }
+  }
 
-private static List<String> valuesFiles(KubernetesObjects unit) {
-ChartReference release = unit.release().orElseThrow();
-return release.values().stream().map(it -> it.place().file()).filter(it -> !it.equals(release.at().file())).toList();
-}
+  private static List<String> valuesFiles(KubernetesObjects unit) {
+    ChartReference release = unit.release().orElseThrow();
+    return release.values().stream()
+        .map(it -> it.place().file())
+        .filter(it -> !it.equals(release.at().file()))
+        .toList();
+  }
 
-private Deque<KubernetesObjects> withoutReplaced() {
+  private Deque<KubernetesObjects> withoutReplaced() {
     Set<String> laterKeys = new HashSet<>();
-Map<String, KubernetesObjects> laterReleases = new HashMap<>();
+    Map<String, KubernetesObjects> laterReleases = new HashMap<>();
     Deque<KubernetesObjects> remaining = new ArrayDeque<>();
     for (int index = units.size() - 1; index >= 0; index--) {
       KubernetesObjects unit = units.get(index);
-      Optional<KubernetesObjects> replacement = releaseKey(unit).map(key -> laterReleases.putIfAbsent(key, unit));
-replacement.ifPresent(later -> reportLostValues(unit, later));
-if (replacement.isEmpty()) {
+      Optional<KubernetesObjects> replacement =
+          releaseKey(unit).map(key -> laterReleases.putIfAbsent(key, unit));
+      replacement.ifPresent(later -> reportLostValues(unit, later));
+      if (replacement.isEmpty()) {
         remaining.addFirst(
             unit.part(
                 unit.unit(),

@@ -363,13 +363,14 @@ final class ChartReleases implements ReferenceResolver {
       if (layer.isUnresolved()) {
         problems.accept(
             new ReadProblem(layer.place(), layer.reason() + ", so its values are missing"));
-      } 
+      }
     }
     releasedChartFolders.add(folder);
     return charts.release(
         folder,
         orByValues(environment, reference),
-        reference.values(), new ReleaseName(reference.release(), reference.namespace()));
+        reference.values(),
+        new ReleaseName(reference.release(), reference.namespace()));
   }
 
   /** Whether some release names the chart in a folder, also one that is switched off. */

@@ -105,7 +105,8 @@ final class CommandOutputs {
               .flatMap(
                   found ->
                       renderer
-                          .release(found.reference().orIn(contextNamespace), found.file()).map(unit -> List.of(unit.on(found.kubeContext())))
+                          .release(found.reference().orIn(contextNamespace), found.file())
+                          .map(unit -> List.of(unit.on(found.kubeContext())))
                           .orElseGet(
                               () ->
                                   unknown(

@@ -1,9 +1,5 @@
 package godmode.formats.kubernetes;
 
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.TreeSet;
-import java.util.HashSet;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.ProblemSink;
@@ -18,10 +14,14 @@ import godmode.formats.shell.Word;
 import godmode.formats.terraform.Stack;
 import godmode.formats.terraform.TerraformReader;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -44,10 +44,10 @@ final class DefinedDeployment {
   private final ProblemSink problems;
   private final CommandOutputs outputs;
   private final List<KubernetesObjects> units = new ArrayList<>();
-private final TargetClusters clusters = new TargetClusters();
+  private final TargetClusters clusters = new TargetClusters();
 
-/** The files in which commands of Helmfile have found releases. */
-private final Set<String> helmfiles = new HashSet<>();
+  /** The files in which commands of Helmfile have found releases. */
+  private final Set<String> helmfiles = new HashSet<>();
 
   /** The namespace of commands that name none; empty if it is unknown. */
   private String contextNamespace = "";
@@ -80,10 +80,12 @@ private final Set<String> helmfiles = new HashSet<>();
             found ->
                 renderer.release(found.reference(), found.file()).ifPresent(script.units::add));
     for (Command command : definition.commands()) {
-script.clusters.follow(command);
-if (commands.contains(command)) { script.run(command); }
-}
-script.separateHelmfiles();
+      script.clusters.follow(command);
+      if (commands.contains(command)) {
+        script.run(command);
+      }
+    }
+    script.separateHelmfiles();
     GitOpsSources sources = new GitOpsSources(renderer, problems::add);
     script.addPaths(
         definition.gitOpsRoots(),
@@ -131,7 +133,10 @@ script.separateHelmfiles();
               .ifPresent(
                   count ->
                       units.replaceAll(
-                          unit -> unit.map(object -> mayAddress(command, unit) && isNamed(object, words, namespace)
+                          unit ->
+                              unit.map(
+                                  object ->
+                                      mayAddress(command, unit) && isNamed(object, words, namespace)
                                           ? ChangedObjects.scaled(object, count)
                                           : object)));
       case "patch" -> {
@@ -147,36 +152,56 @@ script.separateHelmfiles();
             .filter(it -> !Set.of("none", "false").contains(it.text()))
             .isEmpty()) {
           for (KubernetesObjects unit : outputs.of(command, namespace)) {
-Destination target = unit.destination();
-units.add(withKnownNames(unit).to(target.orIn(namespace).on(clusters.of(command, target.context()))));
-if (DeployTool.of(command).equals(Optional.of(DeployTool.HELMFILE))) { helmfiles.add(declaringFile(unit)); }
-}
+            Destination target = unit.destination();
+            units.add(
+                withKnownNames(unit)
+                    .to(target.orIn(namespace).on(clusters.of(command, target.context()))));
+            if (DeployTool.of(command).equals(Optional.of(DeployTool.HELMFILE))) {
+              helmfiles.add(declaringFile(unit));
+            }
+          }
         }
       }
     }
   }
 
   private boolean mayAddress(Command command, KubernetesObjects unit) {
-String addressed = clusters.of(command, /* ownContext= */ "");
-String own = unit.destination().context();
-return addressed.isEmpty() || own.isEmpty() || addressed.equals(own);
-}
+    String addressed = clusters.of(command, /* ownContext= */ "");
+    String own = unit.destination().context();
+    return addressed.isEmpty() || own.isEmpty() || addressed.equals(own);
+  }
 
-/** In one cluster, two Helmfiles with the same release would undo each other's work. */
-private void separateHelmfiles() {
-Map<String, String> filesByRelease = new HashMap<>();
-Set<String> rivals = new TreeSet<>();
-for (KubernetesObjects unit : units) {
-String file = declaringFile(unit);
-AppliedUnits.releaseKey(unit).filter(unused -> helmfiles.contains(file)).map(key -> filesByRelease.putIfAbsent(key, file)).filter(other -> !other.equals(file)).ifPresent(other -> rivals.addAll(List.of(file, other)));
-}
-rivals.forEach(file -> problems.accept(new ReadProblem(SourceLocation.startOf(file), "shares a release with another Helmfile, so each is taken to have a cluster of its own; name the clusters with --kube-context", /* isDetail= */ true)));
-units.replaceAll(unit -> rivals.contains(declaringFile(unit)) ? unit.on(clusters.named(unit.destination().context(), declaringFile(unit))) : unit);
-}
+  /** In one cluster, two Helmfiles with the same release would undo each other's work. */
+  private void separateHelmfiles() {
+    Map<String, String> filesByRelease = new HashMap<>();
+    Set<String> rivals = new TreeSet<>();
+    for (KubernetesObjects unit : units) {
+      String file = declaringFile(unit);
+      AppliedUnits.releaseKey(unit)
+          .filter(unused -> helmfiles.contains(file))
+          .map(key -> filesByRelease.putIfAbsent(key, file))
+          .filter(other -> !other.equals(file))
+          .ifPresent(other -> rivals.addAll(List.of(file, other)));
+    }
+    rivals.forEach(
+        file ->
+            problems.accept(
+                new ReadProblem(
+                    SourceLocation.startOf(file),
+                    "shares a release with another Helmfile, so each is taken to have a cluster of its own; name the clusters with --kube-context",
+                    /* isDetail= */ true)));
+    units.replaceAll(
+        unit ->
+            rivals.contains(declaringFile(unit))
+                ? unit.on(clusters.named(unit.destination().context(), declaringFile(unit)))
+                : unit);
+  }
 
-private static String declaringFile(KubernetesObjects unit) { return unit.release().map(it -> it.at().file()).orElse(""); }
+  private static String declaringFile(KubernetesObjects unit) {
+    return unit.release().map(it -> it.at().file()).orElse("");
+  }
 
-private KubernetesObjects withKnownNames(KubernetesObjects unit) {
+  private KubernetesObjects withKnownNames(KubernetesObjects unit) {
     ManifestFile named = ManifestFile.of(unit.objects());
     problems.acceptAll(named.problems());
     return unit.part(unit.unit(), named.objects(), unit.absent())

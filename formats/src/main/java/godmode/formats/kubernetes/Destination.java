@@ -22,11 +22,19 @@ public record Destination(
     List<Applier> appliers,
     Optional<ChartReference> release,
     List<Request> requests,
-    List<KubernetesObject> generated, String context) {
+    List<KubernetesObject> generated,
+    String context) {
   static final Destination UNKNOWN =
       new Destination("", List.of(), Optional.empty(), List.of(), List.of());
 
-Destination(String namespace, List<Applier> appliers, Optional<ChartReference> release, List<Request> requests, List<KubernetesObject> generated) { this(namespace, appliers, release, requests, generated, /* context= */ ""); }
+  Destination(
+      String namespace,
+      List<Applier> appliers,
+      Optional<ChartReference> release,
+      List<Request> requests,
+      List<KubernetesObject> generated) {
+    this(namespace, appliers, release, requests, generated, /* context= */ "");
+  }
 
   public Destination {
     appliers = List.copyOf(appliers);
@@ -37,9 +45,13 @@ Destination(String namespace, List<Applier> appliers, Optional<ChartReference> r
   /** The same destination, with a namespace if it has none yet. */
   Destination orIn(String defaultNamespace) {
     return namespace.isEmpty()
-        ? new Destination(defaultNamespace, appliers, release, requests, generated, context) : this; }
+        ? new Destination(defaultNamespace, appliers, release, requests, generated, context)
+        : this;
+  }
 
-Destination on(String newContext) { return new Destination(namespace, appliers, release, requests, generated, newContext); }
+  Destination on(String newContext) {
+    return new Destination(namespace, appliers, release, requests, generated, newContext);
+  }
 
   /** The cluster of a unit that is applied once; empty for the one that commands address. */
   String cluster() {

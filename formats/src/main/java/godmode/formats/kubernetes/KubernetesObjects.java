@@ -136,6 +136,8 @@ public record KubernetesObjects(
     return new Evidence.Source(unit, SourceFileKind.CLUSTER, environment);
   }
 
-/** The same objects in the cluster of a context. */
-KubernetesObjects on(String context) { return to(destination.on(context)); }
+  /** The same objects in the cluster of a context. */
+  KubernetesObjects on(String context) {
+    return to(destination.on(context));
+  }
 }

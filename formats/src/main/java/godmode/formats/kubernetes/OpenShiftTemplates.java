@@ -1,7 +1,5 @@
 package godmode.formats.kubernetes;
 
-import godmode.formats.shell.Mention;
-import godmode.formats.shell.Unknowns;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
@@ -9,8 +7,9 @@ import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.releases.ReferencedCharts;
+import godmode.formats.shell.Mention;
 import godmode.formats.shell.Options;
-
+import godmode.formats.shell.Unknowns;
 import godmode.formats.shell.Word;
 import godmode.formats.variables.EnvFile;
 import godmode.formats.variables.Variables;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +34,6 @@ import java.util.stream.Stream;
 final class OpenShiftTemplates {
 
   // Throughout this class, Environment.DEFAULT means that a name or a path suggests no environment.
-  
 
   private static final Pattern SCRIPT_VARIABLE = Pattern.compile(Unknowns.SHOWN);
 
@@ -116,12 +113,19 @@ final class OpenShiftTemplates {
     return Set.copyOf(usedFiles);
   }
 
-private void readCommands(SourceFile script) {
-for (Mention call : Mention.callsOf("oc", script.path(), script.text().orElse(""))) {
-Options options = Options.of(call.words(), CommandOutputs.SWITCHES);
-if (!call.isInComment() && options.argument(0).map(Word::text).filter(Set.of("process", "new-app")::contains).isPresent()) { addCalls(script, options); }
-}
-}
+  private void readCommands(SourceFile script) {
+    for (Mention call : Mention.callsOf("oc", script.path(), script.text().orElse(""))) {
+      Options options = Options.of(call.words(), CommandOutputs.SWITCHES);
+      if (!call.isInComment()
+          && options
+              .argument(0)
+              .map(Word::text)
+              .filter(Set.of("process", "new-app")::contains)
+              .isPresent()) {
+        addCalls(script, options);
+      }
+    }
+  }
 
   private void addCalls(SourceFile script, Options command) {
     Map<String, ConfigNode> inlineParameters = OpenShiftTemplate.parametersIn(command);

@@ -9,7 +9,6 @@ import godmode.formats.FileIndex;
 import godmode.formats.FileTypes;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
-import godmode.formats.RepositoryPath;
 import godmode.formats.helm.ExternalChart;
 import godmode.formats.helm.HelmCharts;
 import godmode.formats.helm.RenderedChart;
@@ -164,14 +163,10 @@ final class UnitRenderer {
                     new ReadProblem(
                         reference.at(),
                         "objects of this release were skipped, because a variable decides their names")));
-    
+
     // A chart is rendered for the namespace "default" if its release names none.
     return ManifestFile.deployed(ManifestFile.objectsOf(chart.documents())).stream()
         .map(it -> it.namespace().equals("default") ? it.in("") : it)
         .toList();
   }
-
-  
-
-
 }

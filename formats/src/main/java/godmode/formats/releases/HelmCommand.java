@@ -79,10 +79,10 @@ public final class HelmCommand {
     this.command = command;
     this.options = command.options(SWITCHES);
     this.repositories = repositories;
-addRepository(options, repositories);
-}
+    addRepository(options, repositories);
+  }
 
-static void addRepository(Options options, Map<String, String> repositories) {
+  static void addRepository(Options options, Map<String, String> repositories) {
     List<Word> words = options.arguments();
     if (words.size() > 3
         && words.get(0).text().equals("repo")

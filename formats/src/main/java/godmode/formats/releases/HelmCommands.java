@@ -1,13 +1,12 @@
 package godmode.formats.releases;
 
-import godmode.formats.shell.Mention;
-import godmode.formats.shell.Unknowns;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.RepositoryPath;
 import godmode.formats.helm.ChartName;
+import godmode.formats.shell.Mention;
 import godmode.formats.shell.Options;
-
+import godmode.formats.shell.Unknowns;
 import godmode.formats.shell.Word;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,17 +24,12 @@ import java.util.regex.Pattern;
  */
 final class HelmCommands {
 
-  
-
-  
-
   /**
    * The path of a values file with one variable, such as {@code values-$STAGE.yaml}. Groups 1 and 2
    * are the texts before and after the variable.
    */
   private static final Pattern VARYING_PATH =
-      Pattern.compile(
-          "(?:\\./)?(\\w[\\w./-]*+)" + Unknowns.SHOWN + "([\\w./-]*\\.ya?ml)");
+      Pattern.compile("(?:\\./)?(\\w[\\w./-]*+)" + Unknowns.SHOWN + "([\\w./-]*\\.ya?ml)");
 
   /** The path of the file that contains the commands. */
   private final String file;
@@ -62,19 +55,27 @@ final class HelmCommands {
       Map<String, ChartName> vendored,
       boolean deploys) {
     List<Mention> calls = Mention.callsOf("helm", file, text);
-HelmCommands commands = new HelmCommands(file, references);
-calls.forEach(call -> HelmCommand.addRepository(Options.of(call.words(), HelmCommand.SWITCHES), commands.addressesByAlias));
-List<ChartReference> charts = new ArrayList<>();
-for (Mention call : calls) {
-Options options = Options.of(call.words(), HelmCommand.SWITCHES);
-String subcommand = options.argument(0).map(Word::text).orElse("");
-if (HelmCommand.RENDERING.contains(subcommand)) {
-boolean installs = deploys && !subcommand.equals("template") && !options.has("--dry-run") && !call.isInComment();
-List<Word> operands = options.arguments().stream().skip(1).toList();
-charts.addAll(commands.references(new Options(options.all(), operands), vendored, installs));
-}
-}
-return charts;
+    HelmCommands commands = new HelmCommands(file, references);
+    calls.forEach(
+        call ->
+            HelmCommand.addRepository(
+                Options.of(call.words(), HelmCommand.SWITCHES), commands.addressesByAlias));
+    List<ChartReference> charts = new ArrayList<>();
+    for (Mention call : calls) {
+      Options options = Options.of(call.words(), HelmCommand.SWITCHES);
+      String subcommand = options.argument(0).map(Word::text).orElse("");
+      if (HelmCommand.RENDERING.contains(subcommand)) {
+        boolean installs =
+            deploys
+                && !subcommand.equals("template")
+                && !options.has("--dry-run")
+                && !call.isInComment();
+        List<Word> operands = options.arguments().stream().skip(1).toList();
+        charts.addAll(
+            commands.references(new Options(options.all(), operands), vendored, installs));
+      }
+    }
+    return charts;
   }
 
   private List<ChartReference> references(

@@ -98,7 +98,10 @@ public final class HelmfileCommand {
               found ->
                   releases.add(
                       new ReferencedCharts.Found(
-                          found.file(), found.reference().under(layers), /* isAssumed= */ false, found.kubeContext())));
+                          found.file(),
+                          found.reference().under(layers),
+                          /* isAssumed= */ false,
+                          found.kubeContext())));
     }
     if (releases.isEmpty()) {
       references.report(

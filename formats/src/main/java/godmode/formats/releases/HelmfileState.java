@@ -1,6 +1,5 @@
 package godmode.formats.releases;
 
-import java.util.stream.Stream;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.ProblemSink;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One Helmfile with its bases, for one environment. Each part between {@code ---} lines is rendered
@@ -241,8 +241,15 @@ final class HelmfileState {
         .isPresent();
   }
 
-/** The context that a release, its environment or the defaults name; empty if there is none. */
-String kubeContext(ConfigNode release) {
-return Stream.of(Optional.of(release), root().at("environments").flatMap(it -> it.at(environment)), root().at("helmDefaults")).flatMap(Optional::stream).flatMap(it -> it.text("kubeContext").stream()).findFirst().orElse("");
-}
+  /** The context that a release, its environment or the defaults name; empty if there is none. */
+  String kubeContext(ConfigNode release) {
+    return Stream.of(
+            Optional.of(release),
+            root().at("environments").flatMap(it -> it.at(environment)),
+            root().at("helmDefaults"))
+        .flatMap(Optional::stream)
+        .flatMap(it -> it.text("kubeContext").stream())
+        .findFirst()
+        .orElse("");
+  }
 }

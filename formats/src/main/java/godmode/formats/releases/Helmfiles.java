@@ -282,7 +282,12 @@ final class Helmfiles {
           .map(reference -> reference.in(environment).withFolder(localChartFolder))
           .ifPresent(
               reference ->
-                  installed.add(new Found(file.path(), reference, /* isAssumed= */ false, state.kubeContext(release.orElseThrow()))));
+                  installed.add(
+                      new Found(
+                          file.path(),
+                          reference,
+                          /* isAssumed= */ false,
+                          state.kubeContext(release.orElseThrow()))));
     }
   }
 

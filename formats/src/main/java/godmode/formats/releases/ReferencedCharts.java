@@ -73,10 +73,13 @@ public final class ReferencedCharts {
    *
    * @param isAssumed whether the file only holds values that seem to be for the chart
    */
-  public record Found(String file, ChartReference reference, boolean isAssumed, String kubeContext) {
-/** A reference that names no cluster. */
-Found(String file, ChartReference reference, boolean isAssumed) { this(file, reference, isAssumed, /* kubeContext= */ ""); }
-}
+  public record Found(
+      String file, ChartReference reference, boolean isAssumed, String kubeContext) {
+    /** A reference that names no cluster. */
+    Found(String file, ChartReference reference, boolean isAssumed) {
+      this(file, reference, isAssumed, /* kubeContext= */ "");
+    }
+  }
 
   /** Whether objects of a kind can ask for charts. */
   public static boolean isRequest(String group, String kind) {

@@ -58,28 +58,31 @@ final class ScriptParser {
     return listUntil("");
   }
 
-  /** The words of each call in a text that need not be a valid script. Any operator or stray quote ends a call. */
-List<List<Token>> looseCalls() {
-List<List<Token>> calls = new ArrayList<>();
-for (; offset < text.length(); offset++) {
-List<Token> tokens = new ArrayList<>();
-int begin = offset;
-try {
-for (take(BLANKS); seesWord(); take(BLANKS)) {
-begin = offset;
-tokens.add(sees("<(") || sees(">(") ? word() : token(WORD_END, false));
-}
-} catch (UnreadableScriptException e) {
-offset = begin;
-depth = 0;
-tokens.add(token(WORD_END + "'\"`$", false));
-}
-calls.add(tokens);
-}
-return calls;
-}
+  /**
+   * The words of each call in a text that need not be a valid script. Any operator or stray quote
+   * ends a call.
+   */
+  List<List<Token>> looseCalls() {
+    List<List<Token>> calls = new ArrayList<>();
+    for (; offset < text.length(); offset++) {
+      List<Token> tokens = new ArrayList<>();
+      int begin = offset;
+      try {
+        for (take(BLANKS); seesWord(); take(BLANKS)) {
+          begin = offset;
+          tokens.add(sees("<(") || sees(">(") ? word() : token(WORD_END, false));
+        }
+      } catch (UnreadableScriptException e) {
+        offset = begin;
+        depth = 0;
+        tokens.add(token(WORD_END + "'\"`$", false));
+      }
+      calls.add(tokens);
+    }
+    return calls;
+  }
 
-private ScriptParser nested(String script, SourceLocation at) {
+  private ScriptParser nested(String script, SourceLocation at) {
     ScriptParser parser = new ScriptParser(new Word(script, at));
     parser.depth = depth;
     return parser;

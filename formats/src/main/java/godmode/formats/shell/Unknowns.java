@@ -15,9 +15,9 @@ public final class Unknowns {
   private static final Pattern SEPARATOR = Pattern.compile("\\W+");
 
   /** A regular expression for an unknown part in a {@link #shown} text. */
-public static final String SHOWN = "\\$\\{\\w++}";
+  public static final String SHOWN = "\\$\\{\\w++}";
 
-private Unknowns() {}
+  private Unknowns() {}
 
   /** An unknown text, named after the variable or the program that supplies it. */
   public static String named(String name) {
@@ -34,10 +34,14 @@ private Unknowns() {}
   }
 
   /** The text with {@code ${NAME}} in place of each unknown part. */
-public static String shown(String marked) { return replaced(marked, "\\${$1}"); }
+  public static String shown(String marked) {
+    return replaced(marked, "\\${$1}");
+  }
 
-/** Replaces each unknown part. In the replacement, {@code $1} is its name. */
-public static String replaced(String marked, String replacement) { return isKnown(marked) ? marked : MARK.matcher(marked).replaceAll(replacement); }
+  /** Replaces each unknown part. In the replacement, {@code $1} is its name. */
+  public static String replaced(String marked, String replacement) {
+    return isKnown(marked) ? marked : MARK.matcher(marked).replaceAll(replacement);
+  }
 
   /** The names of the unknown parts. */
   public static List<String> namesIn(String marked) {

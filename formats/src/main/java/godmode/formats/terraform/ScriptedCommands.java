@@ -1,12 +1,12 @@
 package godmode.formats.terraform;
 
-import godmode.formats.shell.Options;
-import godmode.formats.shell.Mention;
-import godmode.formats.shell.Unknowns;
-import godmode.formats.shell.TextVariables;
-import godmode.formats.shell.Word;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.formats.FileTypes;
+import godmode.formats.shell.Mention;
+import godmode.formats.shell.Options;
+import godmode.formats.shell.TextVariables;
+import godmode.formats.shell.Unknowns;
+import godmode.formats.shell.Word;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,18 +39,11 @@ final class ScriptedCommands {
       List<String> variableFiles,
       Optional<String> workspace) {}
 
-  
-
-  
-
-  
-
   private static final Pattern MATTERS = Pattern.compile("-var-file|\\b(cd|pushd)\\s");
 
-  
-
   /** Matches commands such as linters, which take variable files but deploy nothing. */
-private static final Pattern OTHER_PURPOSE = Pattern.compile("\\b(tflint|tfsec|checkov|trivy|packer|(terraform|tofu) test)\\b");
+  private static final Pattern OTHER_PURPOSE =
+      Pattern.compile("\\b(tflint|tfsec|checkov|trivy|packer|(terraform|tofu) test)\\b");
 
   /** Matches the key for a pipeline step's directory, such as {@code working-directory}. */
   private static final Pattern DIRECTORY_KEY =
@@ -93,7 +85,9 @@ private static final Pattern OTHER_PURPOSE = Pattern.compile("\\b(tflint|tfsec|c
   }
 
   private void read(String text) {
-    pathsByVariable.putAll(TextVariables.constants(withPlaceholders(text), value -> value.contains("/") || value.contains(".tfvars")));
+    pathsByVariable.putAll(
+        TextVariables.constants(
+            withPlaceholders(text), value -> value.contains("/") || value.contains(".tfvars")));
     if (!FileTypes.isYaml(file.path())) {
       readScript(text, /* startDirectory= */ "");
       return;
@@ -166,26 +160,48 @@ private static final Pattern OTHER_PURPOSE = Pattern.compile("\\b(tflint|tfsec|c
     }
     boolean isMakefile = file.name().matches("(?i)(gnu)?makefile.*|.*\\.(mk|make)|justfile");
     String directory = startDirectory;
-int line = 0;
-// Jenkins changes the directory with dir('infra').
-String script = withPlaceholders(text).replaceAll("\\bdir\\s?\\(", "cd ");
-for (Mention call : Mention.in(file.path(), script, MATTERS.asPredicate().and(OTHER_PURPOSE.asPredicate().negate()))) {
-directory = isMakefile && call.line() != line ? startDirectory : directory;
-line = call.line();
-if (!call.isInComment()) {
-directory = call.words().stream().map(Word::text).dropWhile(word -> !word.matches("(\\S*\\W)?(cd|pushd)")).skip(1).findFirst().map(this::path).orElse(directory);
-Options options = optionsOf(call);
-add(options.last("-chdir").map(it -> path(it.text())).orElse(directory), options.values("-var-file").stream().map(Word::text));
-}
-}
-}
+    int line = 0;
+    // Jenkins changes the directory with dir('infra').
+    String script = withPlaceholders(text).replaceAll("\\bdir\\s?\\(", "cd ");
+    for (Mention call :
+        Mention.in(
+            file.path(), script, MATTERS.asPredicate().and(OTHER_PURPOSE.asPredicate().negate()))) {
+      directory = isMakefile && call.line() != line ? startDirectory : directory;
+      line = call.line();
+      if (!call.isInComment()) {
+        directory =
+            call.words().stream()
+                .map(Word::text)
+                .dropWhile(word -> !word.matches("(\\S*\\W)?(cd|pushd)"))
+                .skip(1)
+                .findFirst()
+                .map(this::path)
+                .orElse(directory);
+        Options options = optionsOf(call);
+        add(
+            options.last("-chdir").map(it -> path(it.text())).orElse(directory),
+            options.values("-var-file").stream().map(Word::text));
+      }
+    }
+  }
 
-/** Options also count in a variable or a list, as in {@code ARGS=-var-file=a} and {@code ["-var-file=a"]}. */
-private static Options optionsOf(Mention call) {
-return Options.of(call.words().stream().filter(word -> !word.text().equals("--") && !word.text().contains(" ")).flatMap(word -> word.split(',', 0).stream()).map(word -> new Word(word.text().replaceAll("^.+(?=-var-file|-chdir=)|].*", ""), word.at())).toList(), Set.of());
-}
+  /**
+   * Options also count in a variable or a list, as in {@code ARGS=-var-file=a} and {@code
+   * ["-var-file=a"]}.
+   */
+  private static Options optionsOf(Mention call) {
+    return Options.of(
+        call.words().stream()
+            .filter(word -> !word.text().equals("--") && !word.text().contains(" "))
+            .flatMap(word -> word.split(',', 0).stream())
+            .map(
+                word ->
+                    new Word(word.text().replaceAll("^.+(?=-var-file|-chdir=)|].*", ""), word.at()))
+            .toList(),
+        Set.of());
+  }
 
-private void add(String directory, Stream<String> rawPaths) {
+  private void add(String directory, Stream<String> rawPaths) {
     List<String> variableFiles = new ArrayList<>();
     rawPaths.map(this::path).filter(path -> !path.isEmpty()).forEach(variableFiles::add);
     if (!variableFiles.isEmpty()) {
@@ -209,6 +225,4 @@ private void add(String directory, Stream<String> rawPaths) {
   private static String withPlaceholders(String text) {
     return Unknowns.replaced(TextVariables.marked(text), "<$1>");
   }
-
-  
 }

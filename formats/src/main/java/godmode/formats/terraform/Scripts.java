@@ -1,16 +1,16 @@
 package godmode.formats.terraform;
 
-import java.util.stream.Collectors;
-import godmode.formats.shell.TextVariables;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.formats.FileTypes;
+import godmode.formats.shell.TextVariables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The scripts, Makefiles and pipelines that may start Terraform. They are read, never run. */
@@ -73,7 +73,10 @@ final class Scripts {
     return valuesByVariable.computeIfAbsent(variable, this::findAssignedValues);
   }
 
-private Set<String> findAssignedValues(String variable) {
-return files().stream().flatMap(file -> TextVariables.assignedTo(variable, file.text().orElse("")).stream()).map(value -> value.split(";", -1)[0]).collect(Collectors.toCollection(TreeSet::new));
-}
+  private Set<String> findAssignedValues(String variable) {
+    return files().stream()
+        .flatMap(file -> TextVariables.assignedTo(variable, file.text().orElse("")).stream())
+        .map(value -> value.split(";", -1)[0])
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
 }

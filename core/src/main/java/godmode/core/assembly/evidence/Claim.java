@@ -223,8 +223,8 @@ public sealed interface Claim {
   /** Everything that a unit deploys runs in one namespace of a cluster. */
   record NamespaceSeen(String namespace) implements Claim {}
 
-/** A command sends the unit to one of several Kubernetes clusters of its deployment. */
-record KubeContextSeen(String context) implements Claim {}
+  /** A command sends the unit to one of several Kubernetes clusters of its deployment. */
+  record KubeContextSeen(String context) implements Claim {}
 
   /** The address at the place of the evidence means a name in that namespace: {@code db.shop}. */
   record NamespaceAddressed(String name, String namespace) implements Claim {}

@@ -26,12 +26,17 @@ public record Evidence(
   public record Source(String unit, SourceFileKind platform, Environment environment) {
     /** The files of a Compose project, or else the one folder or file that names the unit. */
     List<String> paths() {
-      // Units are called compose:a.yaml+b.yaml, stack:folder, folder, or "folder in namespace on cluster name".
+      // Units are called compose:a.yaml+b.yaml, stack:folder, folder, or "folder in namespace on
+      // cluster name".
       String path = unit.replaceFirst("^(compose|stack):", "");
       return platform == SourceFileKind.COMPOSE
           ? List.of(path.split("\\+", -1))
           // A unit with an empty path lies at the root of the repository.
-          : List.of(path.isEmpty() ? "." : path.replaceFirst(" on cluster [\\w-]+$", "").replaceFirst(" in [\\w.-]+$", ""));
+          : List.of(
+              path.isEmpty()
+                  ? "."
+                  : path.replaceFirst(" on cluster [\\w-]+$", "")
+                      .replaceFirst(" in [\\w.-]+$", ""));
     }
   }
 

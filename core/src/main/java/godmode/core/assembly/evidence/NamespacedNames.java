@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Qualifies names that occur in several namespaces of one environment: two workloads named {@code
- * db} become {@code db.orders} and {@code db.payments}. Namesakes in several clusters also get the name of their context.
+ * db} become {@code db.orders} and {@code db.payments}. Namesakes in several clusters also get the
+ * name of their context.
  */
 final class NamespacedNames {
   static final NamespacedNames NONE = new NamespacedNames();
@@ -26,8 +27,8 @@ final class NamespacedNames {
   /** The names that some environment deploys in more than one namespace. */
   private final Set<String> ambiguousNames = new HashSet<>();
 
-private final Map<Evidence.Source, String> contextsByUnit = new HashMap<>();
-private final Map<String, Set<String>> contextsByName = new HashMap<>();
+  private final Map<Evidence.Source, String> contextsByUnit = new HashMap<>();
+  private final Map<String, Set<String>> contextsByName = new HashMap<>();
 
   /** The namespace that an address spells out, such as {@code shop} in {@code db.shop}. */
   private final Map<Address, String> namespacesByAddress = new HashMap<>();
@@ -50,8 +51,9 @@ private final Map<String, Set<String>> contextsByName = new HashMap<>();
         namespaces.namespacesByUnit.put(
             evidence.source(), ScopedComponentName.fold(unitNamespace.namespace()));
       } else if (evidence.claim() instanceof Claim.KubeContextSeen cluster) {
-namespaces.contextsByUnit.put(evidence.source(), ScopedComponentName.fold(cluster.context()));
-} else if (evidence.claim() instanceof Claim.NamespaceAddressed address) {
+        namespaces.contextsByUnit.put(
+            evidence.source(), ScopedComponentName.fold(cluster.context()));
+      } else if (evidence.claim() instanceof Claim.NamespaceAddressed address) {
         namespaces.namespacesByAddress.put(
             Address.of(address.name(), evidence), ScopedComponentName.fold(address.namespace()));
       }
@@ -70,14 +72,22 @@ namespaces.contextsByUnit.put(evidence.source(), ScopedComponentName.fold(cluste
         }
       }
     }
-    if (!namespaces.contextsByUnit.isEmpty()) { allEvidence.stream().filter(it -> it.source().platform() == SourceFileKind.CLUSTER).forEach(namespaces::addContext); }
-return namespaces; }
+    if (!namespaces.contextsByUnit.isEmpty()) {
+      allEvidence.stream()
+          .filter(it -> it.source().platform() == SourceFileKind.CLUSTER)
+          .forEach(namespaces::addContext);
+    }
+    return namespaces;
+  }
 
-private void addContext(Evidence evidence) {
-for (String name : definedNames(evidence.claim())) {
-contextsByName.computeIfAbsent(withNamespace(ScopedComponentName.fold(name), evidence), unused -> new HashSet<>()).add(contextsByUnit.getOrDefault(evidence.source(), ""));
-}
-}
+  private void addContext(Evidence evidence) {
+    for (String name : definedNames(evidence.claim())) {
+      contextsByName
+          .computeIfAbsent(
+              withNamespace(ScopedComponentName.fold(name), evidence), unused -> new HashSet<>())
+          .add(contextsByUnit.getOrDefault(evidence.source(), ""));
+    }
+  }
 
   /** The names that a claim puts into its namespace: that of a workload, or of its Service. */
   private static List<String> definedNames(Claim claim) {
@@ -110,13 +120,15 @@ contextsByName.computeIfAbsent(withNamespace(ScopedComponentName.fold(name), evi
 
   /** The name, qualified with its namespace and its cluster if others use it too. */
   String full(String name, Evidence evidence) {
-String local = withNamespace(name, evidence);
-String context = contextsByUnit.get(evidence.source());
-Set<String> contexts = contextsByName.getOrDefault(local, Set.of());
-return context != null && contexts.size() > 1 && contexts.contains(context) ? local + "." + context : local;
-}
+    String local = withNamespace(name, evidence);
+    String context = contextsByUnit.get(evidence.source());
+    Set<String> contexts = contextsByName.getOrDefault(local, Set.of());
+    return context != null && contexts.size() > 1 && contexts.contains(context)
+        ? local + "." + context
+        : local;
+  }
 
-private String withNamespace(String name, Evidence evidence) {
+  private String withNamespace(String name, Evidence evidence) {
     if (!ambiguousNames.contains(name)) {
       return name;
     }

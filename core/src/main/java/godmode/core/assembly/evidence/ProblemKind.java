@@ -14,5 +14,7 @@ public enum ProblemKind {
   UNUSABLE,
   /** An object was read completely, but under a name that stands in for an unknown one. */
   STAND_IN_NAME,
+  /** Applications were read without the patch of their set. This fails no strict check. */
+  UNAPPLIED_PATCH,
   OTHER
 }

@@ -81,7 +81,11 @@ public final class StorageDetector extends UnitDetector {
       return storage;
     }
     // A volume that cannot be read may be durable, and one without a known path may be anywhere.
-    if (mounts.stream().anyMatch(it -> it.kind() == Mount.Kind.UNREADABLE && (it.path().isEmpty() || candidates.contains(it)))) {
+    if (mounts.stream()
+        .anyMatch(
+            it ->
+                it.kind() == Mount.Kind.UNREADABLE
+                    && (it.path().isEmpty() || candidates.contains(it)))) {
       return Optional.empty();
     }
     // A unit that mounts an undefined volume never starts, unless something adds the volume when it

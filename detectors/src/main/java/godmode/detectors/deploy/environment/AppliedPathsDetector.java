@@ -34,8 +34,10 @@ public final class AppliedPathsDetector implements Detector {
       KubernetesObjects objects, EvidenceSink.Scoped objectsSink) {
     List<Claim> claims = new ArrayList<>();
     objects.namespace().ifPresent(namespace -> claims.add(new Claim.NamespaceSeen(namespace)));
-    if (!objects.destination().context().isEmpty()) { claims.add(new Claim.KubeContextSeen(objects.destination().context())); }
-for (Destination.Applier applier : objects.destination().appliers()) {
+    if (!objects.destination().context().isEmpty()) {
+      claims.add(new Claim.KubeContextSeen(objects.destination().context()));
+    }
+    for (Destination.Applier applier : objects.destination().appliers()) {
       claims.add(new Claim.Applied(applier.root(), applier.at(), applier.cluster()));
     }
     objects.start().ifPresent(at -> claims.forEach(claim -> objectsSink.stated(claim, at)));

@@ -26,8 +26,12 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
         items(PodSpecs.of(workload.object()).flatMap(spec -> spec.at("volumes")));
     List<VolumeMount> mounts = new ArrayList<>();
     Optional<ConfigNode> list = workload.container().at("volumeMounts");
-for (ConfigNode mount : list.filter(ConfigNode::isUnresolved).map(List::of).orElse(items(list))) {
-if (mount.isUnresolved()) { mounts.add(new VolumeMount(mount, Optional.empty(), Optional.empty())); continue; }
+    for (ConfigNode mount :
+        list.filter(ConfigNode::isUnresolved).map(List::of).orElse(items(list))) {
+      if (mount.isUnresolved()) {
+        mounts.add(new VolumeMount(mount, Optional.empty(), Optional.empty()));
+        continue;
+      }
       Optional<String> name = mount.text("name");
       mounts.add(
           new VolumeMount(
@@ -105,12 +109,16 @@ if (mount.isUnresolved()) { mounts.add(new VolumeMount(mount, Optional.empty(), 
   /** Whether the files do not show what is mounted. */
   boolean isUnreadable() {
     // A volume with only its name has no source.
-    return !ofTemplate() && volume.filter(spec -> spec.entries().size() > 1 && !hasUndecidedSource(spec)).isEmpty();
-}
+    return !ofTemplate()
+        && volume.filter(spec -> spec.entries().size() > 1 && !hasUndecidedSource(spec)).isEmpty();
+  }
 
-/** A template whose condition is unknown leaves the sources of both its branches. */
-private static boolean hasUndecidedSource(ConfigNode volume) {
-return volume.entries().stream().filter(it -> !it.key().equals("name") && it.value().isUnresolved()).count() > 1;
+  /** A template whose condition is unknown leaves the sources of both its branches. */
+  private static boolean hasUndecidedSource(ConfigNode volume) {
+    return volume.entries().stream()
+            .filter(it -> !it.key().equals("name") && it.value().isUnresolved())
+            .count()
+        > 1;
   }
 
   /**
