@@ -1,5 +1,6 @@
 package godmode.formats.terraform;
 
+import java.util.HashMap;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.hcl.Value;
 import java.util.HashSet;
@@ -50,7 +51,13 @@ public record Resource(
     return new Resource(type, address, at, values, conditions, computed, installedBy, lifecycle);
   }
 
-  public Resource withLifecycle(Map<String, Value> settings) {
+  Resource uncounted() {
+Map<String, Value> settings = new HashMap<>(lifecycle);
+settings.remove(INSTANCES);
+return withLifecycle(settings);
+}
+
+public Resource withLifecycle(Map<String, Value> settings) {
     return new Resource(type, address, at, attributes, conditions, computed, installedBy, settings);
   }
 

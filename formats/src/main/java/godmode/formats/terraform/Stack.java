@@ -1,5 +1,6 @@
 package godmode.formats.terraform;
 
+import java.util.Optional;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Evidence;
 import godmode.core.assembly.evidence.SourceFileKind;
@@ -56,4 +57,10 @@ public record Stack(
   public Evidence.Source source() {
     return new Evidence.Source("stack:" + path, SourceFileKind.CLOUD, environment);
   }
+
+/** The stack without the counts of instances whose keys are unknown; empty if it has no such count. */
+public Optional<Stack> uncounted() {
+if (resources.stream().noneMatch(it -> it.lifecycle().containsKey(Resource.INSTANCES))) { return Optional.empty(); }
+return Optional.of(with(resources.stream().map(Resource::uncounted).toList()));
+}
 }

@@ -1,5 +1,6 @@
 package godmode.detectors.deploy.cloud;
 
+import java.util.HashSet;
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Claim;
 import godmode.core.assembly.evidence.Evidence;
@@ -105,7 +106,11 @@ public final class CloudDetector implements Detector {
               Objects.requireNonNullElseGet(
                   graphs.get(stack),
                   () -> new ResourceGraph(stack, ManagedServiceCatalog.shipped()));
-          detect(stack, graph, namedStores, sharedBackends, repository, catalog, out);
+          Set<Claim> uncountedClaims = new HashSet<>();
+EvidenceSink collector = evidence -> uncountedClaims.add(evidence.claim());
+Optional<Stack> uncounted = stack.uncounted();
+uncounted.ifPresent(it -> detect(stack, new ResourceGraph(it, graph.catalog), namedStores, sharedBackends, repository, catalog, collector.of(id(), out.source())));
+detect(stack, graph, namedStores, sharedBackends, repository, catalog, uncounted.isEmpty() ? out : optInBeyond(uncountedClaims, out));
         } catch (EvaluationBudget.Exceeded e) {
           String why = "this stack has too many references between its resources to read them all";
           out.stated(
@@ -120,7 +125,13 @@ public final class CloudDetector implements Detector {
     }
   }
 
-  private static boolean isStore(Resource resource) {
+  /** Earlier releases did not count instances with unknown keys, so what follows from that count is opt-in. */
+private static EvidenceSink.Scoped optInBeyond(Set<Claim> uncountedClaims, EvidenceSink.Scoped out) {
+EvidenceSink marking = it -> out.sink().accept(uncountedClaims.contains(it.claim()) ? it : new Evidence(it.claim(), it.at(), ManagedFacts.CAPACITY, it.directness(), it.source()));
+return marking.of(out.detector(), out.source());
+}
+
+private static boolean isStore(Resource resource) {
     return ManagedServiceCatalog.shipped().of(resource.type()).stream()
         .anyMatch(it -> it.role() == Role.STORE);
   }

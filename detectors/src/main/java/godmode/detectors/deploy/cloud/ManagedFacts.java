@@ -14,6 +14,9 @@ import java.util.Set;
 
 /** Reports the facts that a resource's catalog description computes. */
 final class ManagedFacts {
+/** The id of a detector whose findings block only if the configuration enforces it. */
+static final String CAPACITY = "capacity";
+
 
   /** A larger number is not accepted as a count or as seconds. */
   private static final int COUNT_MAX = 100_000;
@@ -55,7 +58,7 @@ final class ManagedFacts {
    * rest on it opt-in.
    */
   static void stateCapacity(ManagedResource resource, String component, EvidenceSink.Scoped sink) {
-    ManagedFacts facts = new ManagedFacts(component, sink.sink().of("capacity", sink.source()));
+    ManagedFacts facts = new ManagedFacts(component, sink.sink().of(CAPACITY, sink.source()));
     resource.readAll("capacity").stream()
         .filter(fact -> fact.getValue().value().isKnown())
         .forEach(fact -> facts.state(attribute(fact.getKey()), fact.getValue()));
