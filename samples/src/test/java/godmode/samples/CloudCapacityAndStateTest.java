@@ -223,8 +223,10 @@ class CloudCapacityAndStateTest {
         .contains("cheap");
   }
 
-@Test void only_findings_that_need_the_count_of_unnamed_instances_are_opt_in() throws IOException {
-String code = """
+  @Test
+  void only_findings_that_need_the_count_of_unnamed_instances_are_opt_in() throws IOException {
+    String code =
+        """
     variable "stage" {}
     resource "aws_rds_cluster" "orders" { engine = "aurora-postgresql" }
     resource "aws_rds_cluster_instance" "all" {
@@ -239,19 +241,27 @@ String code = """
       }
     }
     """;
-Path settings = Files.createDirectory(folder.resolve(".godmode"));
-Files.writeString(settings.resolve("shop.design.yaml"), "schema: 1\nsystem: {name: shop}\ndata: {orders: {stores: [orders], survives: 1}}\n");
-String[] check = {"check", folder.toString(), "--fail-on=warning", "--open-questions=allow", "--format=json"};
+    Path settings = Files.createDirectory(folder.resolve(".godmode"));
+    Files.writeString(
+        settings.resolve("shop.design.yaml"),
+        "schema: 1\nsystem: {name: shop}\ndata: {orders: {stores: [orders], survives: 1}}\n");
+    String[] check = {
+      "check", folder.toString(), "--fail-on=warning", "--open-questions=allow", "--format=json"
+    };
 
-Files.writeString(folder.resolve("main.tf"), code + "resource \"aws_db_instance\" \"other\" {\n engine = \"postgres\"\n parameter_group_name = aws_db_parameter_group.lazy.name\n}\n");
-assertThat(Run.of(check).code()).isEqualTo(1);
+    Files.writeString(
+        folder.resolve("main.tf"),
+        code
+            + "resource \"aws_db_instance\" \"other\" {\n engine = \"postgres\"\n parameter_group_name = aws_db_parameter_group.lazy.name\n}\n");
+    assertThat(Run.of(check).code()).isEqualTo(1);
 
-Files.writeString(folder.resolve("main.tf"), code);
-Run advisory = Run.of(check);
-assertThat(rows(new ObjectMapper().readTree(advisory.out()).path("findings"), "rule")).contains("unmet-fault-tolerance", "delayed-commits");
-assertThat(advisory.code()).isZero();
+    Files.writeString(folder.resolve("main.tf"), code);
+    Run advisory = Run.of(check);
+    assertThat(rows(new ObjectMapper().readTree(advisory.out()).path("findings"), "rule"))
+        .contains("unmet-fault-tolerance", "delayed-commits");
+    assertThat(advisory.code()).isZero();
 
-Files.writeString(settings.resolve("config.yaml"), "schema: 1\nenforce: [capacity]\n");
-assertThat(Run.of(check).code()).isEqualTo(1);
-}
+    Files.writeString(settings.resolve("config.yaml"), "schema: 1\nenforce: [capacity]\n");
+    assertThat(Run.of(check).code()).isEqualTo(1);
+  }
 }

@@ -1,8 +1,8 @@
 package godmode.formats.terraform;
 
-import java.util.HashMap;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.hcl.Value;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -52,12 +52,12 @@ public record Resource(
   }
 
   Resource uncounted() {
-Map<String, Value> settings = new HashMap<>(lifecycle);
-settings.remove(INSTANCES);
-return withLifecycle(settings);
-}
+    Map<String, Value> settings = new HashMap<>(lifecycle);
+    settings.remove(INSTANCES);
+    return withLifecycle(settings);
+  }
 
-public Resource withLifecycle(Map<String, Value> settings) {
+  public Resource withLifecycle(Map<String, Value> settings) {
     return new Resource(type, address, at, attributes, conditions, computed, installedBy, settings);
   }
 

@@ -17,7 +17,8 @@ public enum OptInSource {
   OPERATORS(
       "findings that rest on an operator's PgBouncer, on JetStream buckets, or on the default replicas of a stream"),
   LIMITS("findings that compare the limits at both ends of a connection"),
-  CAPACITY("findings that rest on App Service plans, spot capacity or instances with unknown names"),
+  CAPACITY(
+      "findings that rest on App Service plans, spot capacity or instances with unknown names"),
   NAMES("findings about services and built folders that are named like setup jobs or tests");
 
   /** The findings that rest on this source, as a noun phrase. */

@@ -1,6 +1,5 @@
 package godmode.detectors.deploy.cloud;
 
-import java.util.HashSet;
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Claim;
 import godmode.core.assembly.evidence.Evidence;
@@ -27,6 +26,7 @@ import godmode.formats.terraform.Resource;
 import godmode.formats.terraform.Stack;
 import godmode.formats.terraform.StateHandling;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -107,10 +107,26 @@ public final class CloudDetector implements Detector {
                   graphs.get(stack),
                   () -> new ResourceGraph(stack, ManagedServiceCatalog.shipped()));
           Set<Claim> uncountedClaims = new HashSet<>();
-EvidenceSink collector = evidence -> uncountedClaims.add(evidence.claim());
-Optional<Stack> uncounted = stack.uncounted();
-uncounted.ifPresent(it -> detect(stack, new ResourceGraph(it, graph.catalog), namedStores, sharedBackends, repository, catalog, collector.of(id(), out.source())));
-detect(stack, graph, namedStores, sharedBackends, repository, catalog, uncounted.isEmpty() ? out : optInBeyond(uncountedClaims, out));
+          EvidenceSink collector = evidence -> uncountedClaims.add(evidence.claim());
+          Optional<Stack> uncounted = stack.uncounted();
+          uncounted.ifPresent(
+              it ->
+                  detect(
+                      stack,
+                      new ResourceGraph(it, graph.catalog),
+                      namedStores,
+                      sharedBackends,
+                      repository,
+                      catalog,
+                      collector.of(id(), out.source())));
+          detect(
+              stack,
+              graph,
+              namedStores,
+              sharedBackends,
+              repository,
+              catalog,
+              uncounted.isEmpty() ? out : optInBeyond(uncountedClaims, out));
         } catch (EvaluationBudget.Exceeded e) {
           String why = "this stack has too many references between its resources to read them all";
           out.stated(
@@ -125,13 +141,28 @@ detect(stack, graph, namedStores, sharedBackends, repository, catalog, uncounted
     }
   }
 
-  /** Earlier releases did not count instances with unknown keys, so what follows from that count is opt-in. */
-private static EvidenceSink.Scoped optInBeyond(Set<Claim> uncountedClaims, EvidenceSink.Scoped out) {
-EvidenceSink marking = it -> out.sink().accept(uncountedClaims.contains(it.claim()) ? it : new Evidence(it.claim(), it.at(), ManagedFacts.CAPACITY, it.directness(), it.source()));
-return marking.of(out.detector(), out.source());
-}
+  /**
+   * Earlier releases did not count instances with unknown keys, so what follows from that count is
+   * opt-in.
+   */
+  private static EvidenceSink.Scoped optInBeyond(
+      Set<Claim> uncountedClaims, EvidenceSink.Scoped out) {
+    EvidenceSink marking =
+        it ->
+            out.sink()
+                .accept(
+                    uncountedClaims.contains(it.claim())
+                        ? it
+                        : new Evidence(
+                            it.claim(),
+                            it.at(),
+                            ManagedFacts.CAPACITY,
+                            it.directness(),
+                            it.source()));
+    return marking.of(out.detector(), out.source());
+  }
 
-private static boolean isStore(Resource resource) {
+  private static boolean isStore(Resource resource) {
     return ManagedServiceCatalog.shipped().of(resource.type()).stream()
         .anyMatch(it -> it.role() == Role.STORE);
   }

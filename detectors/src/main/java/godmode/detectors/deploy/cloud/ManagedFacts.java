@@ -14,9 +14,8 @@ import java.util.Set;
 
 /** Reports the facts that a resource's catalog description computes. */
 final class ManagedFacts {
-/** The id of a detector whose findings block only if the configuration enforces it. */
-static final String CAPACITY = "capacity";
-
+  /** The id of a detector whose findings block only if the configuration enforces it. */
+  static final String CAPACITY = "capacity";
 
   /** A larger number is not accepted as a count or as seconds. */
   private static final int COUNT_MAX = 100_000;
