@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Follows the stages, jobs, scripts and local templates of Azure Pipelines. */
+/** Follows the stages, jobs, scripts and local templates of Azure Pipelines. The keys are those of {@code service-schema.json} in microsoft/azure-pipelines-vscode. */
 final class AzurePipeline {
   private static final Pattern FILE =
       Pattern.compile("(?i).*(pipeline|azure-?devops|\\.azdo/|\\.azure/).*\\.ya?ml");
@@ -34,14 +34,8 @@ final class AzurePipeline {
       Pattern.compile(
           "(?i)(?!.*install).*(deploy|terraform|helm|kube|compose|ansible|ssh|azure(cli|powershell)).*");
   private static final List<String> CHILDREN =
-      List.of(
-          "extends",
-          "stages",
-          "jobs",
-          "steps",
-          "strategy.runOnce.deploy.steps",
-          "strategy.rolling.deploy.steps",
-          "strategy.canary.deploy.steps");
+      Stream.concat(Stream.of("extends", "stages", "jobs", "steps"),
+Stream.of("runOnce", "rolling", "canary").flatMap(strategy -> Stream.of("preDeploy", "deploy", "routeTraffic", "postRouteTraffic", "on.success").map(hook -> "strategy." + strategy + "." + hook + ".steps"))).toList();
   private static final int TEMPLATES_MAX = 100;
 
   private final RepositorySnapshot snapshot;
@@ -96,7 +90,7 @@ final class AzurePipeline {
                     it.environment(),
                     it.titles(),
                     it.commands(),
-                    isComplete && it.isComplete()))
+                    isComplete && it.isComplete(), it.remoteCalls()))
         .toList();
   }
 
@@ -122,8 +116,7 @@ final class AzurePipeline {
       for (ConfigNode child : inserted(owner.below(path))) {
         TreeMap<String, Supplier<String>> outer = new TreeMap<>(values);
         Truth holds = evaluate(fill(child.text("condition").orElse("true"))).truth().and(runs);
-        if (holds != Truth.NO) {
-          runChild(
+        if (holds != Truth.NO && !fill(child.text("enabled").orElse("")).equalsIgnoreCase("false")) { runChild(
               child,
               shell,
               Stream.concat(
@@ -158,14 +151,13 @@ final class AzurePipeline {
   private void runStep(ConfigNode step, Shell shell) {
     String task = step.text("task").orElse("");
     Optional<ConfigNode> script =
-        task.matches("(?i)(Bash|CmdLine|ShellScript)@.*")
+        task.matches("(?i)(Bash|CmdLine|ShellScript)@.*|AzureCLI@[01].*")
                 || step.text("inputs.scriptType").equals(Optional.of("bash"))
             ? first(
                 step,
                 "inputs.script",
                 "inputs.inlineScript",
-                "inputs.filePath",
-                "inputs.scriptPath")
+                "inputs.filePath", "inputs.filename", "inputs.scriptPath")
             : first(step, "script", "bash");
     isComplete &= !step.toString().contains("task.setvariable");
     if (script.isEmpty()) {
@@ -180,11 +172,19 @@ final class AzurePipeline {
     Nodes.entries(step, "env")
         .forEach(
             it -> shell.export(it.key(), new Word(fill(it.value().written()), it.value().place())));
-    first(step, "workingDirectory", "inputs.workingDirectory")
-        .ifPresent(it -> shell.changeFolder(fill(it.written())));
-    String arguments =
-        first(step, "inputs.arguments", "inputs.args").map(it -> " " + it.written()).orElse("");
-    shell.run(new Word(fill(script.get().written() + arguments), script.get().textPlace()));
+    String text = fill(script.get().written());
+Optional<String> folder = first(step, "workingDirectory", "inputs.workingDirectory", "inputs.workingFolder", "inputs.cwd").map(it -> fill(it.written()));
+if (script.equals(first(step, "inputs.filePath", "inputs.scriptPath"))) {
+ // The path starts at the root of the repository, whatever the working folder is.
+ String path = shell.absolute(text);
+ text = ImpliedScript.quoted(path);
+ if (task.matches("(?i)ShellScript@.*") && !step.text("inputs.disableAutoCwd").equals(Optional.of("true"))) {
+  folder = Optional.of(RepositoryPath.folder(path));
+ }
+}
+folder.ifPresent(shell::changeFolder);
+String arguments = first(step, "inputs.arguments", "inputs.args", "inputs.scriptArguments").map(it -> " " + it.written()).orElse("");
+shell.run(new Word(text + fill(arguments), script.get().textPlace()));
   }
 
   /** Opens a local template and sets its parameters. */

@@ -31,7 +31,7 @@ public enum DeployTool {
   /** Matches the options with which a tool only shows what it would do, or removes things. */
   private static final Pattern CHANGES_NOTHING =
       Pattern.compile(
-          "--dry-run(=(client|server|true))?|--(syntax-)?check|--list-(hosts|tasks|tags)|--?help|--version|--?destroy|--?refresh-only|--no-execute-changeset");
+          "--dry-run(=(client|server|true))?|--(syntax-)?check|--list-(hosts|tasks|tags)|--?help|--?destroy|--?refresh-only|--no-execute-changeset");
 
   private static final List<List<String>> GROUNDWORK =
       phrases(
@@ -77,6 +77,8 @@ public enum DeployTool {
   /** Whether a command of this tool changes what runs. */
   public boolean deploys(Command command) {
     return calls(command, deploying)
+// For Helm, this option selects the version of the chart.
+&& (this == HELM || !wordsOf(command).contains("--version"))
         && (this != KUBECTL
             || command.options(Set.of()).has("-f", "--filename", "-k", "--kustomize"));
   }

@@ -1,5 +1,6 @@
 package godmode.formats.deploy;
 
+import godmode.formats.shell.Word;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.formats.shell.Command;
@@ -26,7 +27,7 @@ public final class DeploymentFinder {
 
   private static final int GUESS_STEPS_MAX = 15_000;
 
-  private record Found(List<DeploymentDefinition> definitions, List<Command> commands) {}
+  private record Found(List<DeploymentDefinition> definitions, List<Command> commands, List<Word> remoteCalls) {}
 
   private final List<Job> followed = new ArrayList<>();
   private long stepsLeft;
@@ -43,7 +44,10 @@ public final class DeploymentFinder {
     return find(snapshot).commands;
   }
 
-  private static Found find(RepositorySnapshot snapshot) {
+  /** The workflows and actions of other repositories that seem to deploy production. */
+public static List<Word> remoteCalls(RepositorySnapshot snapshot) { return find(snapshot).remoteCalls; }
+
+private static Found find(RepositorySnapshot snapshot) {
     synchronized (snapshot) {
       Found found = snapshot.cache().find(Found.class, snapshot).orElseGet(() -> search(snapshot));
       snapshot.cache().keep(Found.class, snapshot, found, 0);
@@ -60,12 +64,11 @@ public final class DeploymentFinder {
     finder.follow(ManualStarts.all(snapshot, Job.Kind.README), GUESS_STEPS_MAX);
     List<Job> jobs = finder.followed;
     return new Found(
-        JobMerger.merge(jobs, hasAllJobs),
+        JobMerger.merge(SavedPlans.acrossRuns(jobs), hasAllJobs),
         jobs.stream()
             .flatMap(job -> job.commands().stream())
             .filter(command -> DeployTool.of(command).isPresent())
-            .distinct()
-            .toList());
+            .distinct().toList(), jobs.stream().filter(Job::releasesProduction).flatMap(job -> job.remoteCalls().stream()).distinct().toList());
   }
 
   /** Returns false if the steps did not suffice. */
@@ -82,7 +85,7 @@ public final class DeploymentFinder {
       return List.of();
     }
     Scenario scenario = new Scenario(assumed);
-    List<Job> jobs = start.apply(scenario);
+    List<Job> jobs = SavedPlans.withinRun(start.apply(scenario));
     stepsLeft -= scenario.steps();
     boolean usesTools =
         jobs.stream()

@@ -1,5 +1,6 @@
 package godmode.formats.deploy;
 
+import java.util.ArrayList;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.BundledText;
@@ -47,16 +48,14 @@ final class GitHubSteps {
   private final RepositorySnapshot snapshot;
   private final Shell shell;
   private final Map<String, Word> addedEnv = new HashMap<>();
-  private boolean isComplete = true;
+  private final List<Word> remoteCalls = new ArrayList<>();
 
   GitHubSteps(RepositorySnapshot snapshot, Shell shell) {
     this.snapshot = snapshot;
     this.shell = shell;
   }
 
-  boolean isComplete() {
-    return isComplete;
-  }
+  List<Word> remoteCalls() { return remoteCalls; }
 
   void run(List<ConfigNode> steps, GitHubContext job, String folder, Truth jobRuns) {
     for (ConfigNode step : steps) {
@@ -188,8 +187,7 @@ final class GitHubSteps {
                   .findFirst()
                   .orElse(step)
                   .textPlace()));
-    } else {
-      isComplete &= !MAY_DEPLOY.matcher(name).matches();
+    } else if (MAY_DEPLOY.matcher(name).matches()) { remoteCalls.add(new Word(name, step.at("uses").orElse(step).place()));
     }
   }
 }

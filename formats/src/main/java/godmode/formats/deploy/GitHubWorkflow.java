@@ -44,7 +44,13 @@ final class GitHubWorkflow {
       Pattern.compile(
           "(?i)(?!.*(deploy|release|apply|prod)).*(?<![a-z])(tests?|e2e|lint|smoke)(?![a-z]).*");
 
-  private final RepositorySnapshot snapshot;
+  /** Finds the words in the file name of a remote workflow that say that it deploys. */
+private static final Pattern DEPLOYS = Pattern.compile("(?i)deploy|apply|helm|terra|tofu|ansible|rollout|(?<![a-z])cd(?![a-z])");
+
+/** Finds those that name another purpose. A workflow with neither may still deploy. */
+private static final Pattern ASSISTS = Pattern.compile("(?i)build|test|lint|scan|notif|slack");
+
+private final RepositorySnapshot snapshot;
   private final List<Job> jobs = new ArrayList<>();
   private boolean isForReview;
   private int started;
@@ -260,12 +266,17 @@ final class GitHubWorkflow {
       List<String> titles,
       Truth runs,
       boolean hasAllRows) {
-    context.readEnv(job);
+    Optional<ConfigNode> remote = job.at("uses");
+String remoteName = remote.map(it -> it.written().split("@", 2)[0]).orElse("");
+String remoteFile = RepositoryPath.name(remoteName);
+context.readEnv(job);
     String environment =
         context.fill(
             job.text("environment")
                 .or(() -> job.text("environment.name"))
-                .or(() -> job.text("with.environment"))
+                .or(() -> Stream.of("with.environment", "with.env", "with.stage").flatMap(it -> job.text(it).stream()).findFirst())
+// A called workflow can read the inputs of the event without being given them.
+.or(() -> remote.map(unused -> "${{ inputs.environment }}"))
                 .orElse(""));
     String folder =
         Stream.of(job, workflow)
@@ -290,7 +301,8 @@ final class GitHubWorkflow {
             environment,
             titles,
             shell,
-            hasAllRows && steps.isComplete() && job.at("uses").isEmpty()));
+            hasAllRows && (remote.isEmpty() || ASSISTS.matcher(remoteFile).find()))
+.calling(remote.filter(unused -> DEPLOYS.matcher(remoteFile).find()).map(it -> List.of(new Word(remoteName, it.place()))).orElseGet(steps::remoteCalls)));
   }
 
   private static List<GitHubContext> matrix(ConfigNode job, GitHubContext context) {

@@ -25,14 +25,14 @@ import java.util.stream.Stream;
  * @param environment what the pipeline calls the target; empty if it does not say
  * @param titles the names that may tell the stage, the most specific first
  * @param isComplete false if a step that may deploy could not be followed
+ * @param remoteCalls the workflows and actions that are not followed, and whose names say that they deploy
  */
 record Job(
     Kind kind,
     SourceLocation at,
     String environment,
     List<String> titles,
-    List<Command> commands,
-    boolean isComplete) {
+    List<Command> commands, boolean isComplete, List<Word> remoteCalls) {
   /** Matches the commands that start a system for tests or for one pull request. */
   private static final Pattern FOR_TESTS =
       Pattern.compile(
@@ -71,7 +71,7 @@ record Job(
         shell.commands(),
         isComplete
             && shell.unread().isEmpty()
-            && shell.commands().stream().map(Job::line).noneMatch(NOT_FOLLOWED.asMatchPredicate()));
+            && shell.commands().stream().filter(it -> !DeployPrograms.contributes(it)).map(Job::line).noneMatch(NOT_FOLLOWED.asMatchPredicate()), List.of());
   }
 
   boolean usesTools() {
@@ -153,7 +153,7 @@ record Job(
   }
 
   /** The target according to everything but the commands. */
-  private Environment target() {
+  Environment target() {
     return declaredStage().or(this::titledStage).or(this::declared).orElse(Environment.DEFAULT);
   }
 
@@ -162,8 +162,9 @@ record Job(
     return !isComplete
         && isInPipeline()
         && (declared().equals(Optional.of(stage))
-            || (kind != Kind.NO_RELEASE && stage.isProduction() && target().equals(stage)));
-  }
+            || (releasesProduction() && !stage.isBeforeProduction())); }
+
+boolean releasesProduction() { return kind != Kind.NO_RELEASE && target().isNamedLikeProduction(); }
 
   Optional<Environment> declared() {
     if (environment.isBlank() || !Unknowns.isKnown(environment)) {
@@ -242,7 +243,9 @@ record Job(
         at,
         environment,
         Stream.concat(names.stream(), titles.stream()).toList(),
-        commands,
-        isComplete);
-  }
+        commands, isComplete, remoteCalls); }
+
+Job calling(List<Word> calls) { return new Job(kind, at, environment, titles, commands, isComplete && calls.isEmpty(), calls); }
+
+Job with(List<Command> newCommands) { return new Job(kind, at, environment, titles, newCommands, isComplete, remoteCalls); }
 }

@@ -52,6 +52,9 @@ final class Makefile {
   private final Map<String, String> overrides = new TreeMap<>();
   private boolean exportsAll;
 
+/** What {@code $(eval …)} has set, which outlasts the target. */
+private final Map<String, String> evaluated = new HashMap<>();
+
   private Makefile(Shell shell, SourceLocation at) {
     this.shell = shell;
     this.variables = new MakeVariables(shell, at);
@@ -168,13 +171,7 @@ final class Makefile {
         assign(text, runs);
         current = List.of();
       } else if (runs != Truth.NO && INCLUDE.matcher(text).matches()) {
-        variables
-            .words(text.substring(text.indexOf(' ')))
-            .forEach(
-                name ->
-                    shell
-                        .read(name)
-                        .ifPresent(included -> shell.child(included.at(), () -> read(included))));
+        include(text);
       } else if (runs != Truth.NO && EXPORT.matcher(text).matches()) {
         exportsAll |= !text.contains(" ");
         exported.addAll(variables.words(text));
@@ -201,7 +198,11 @@ final class Makefile {
     }
   }
 
-  /** The lines of a text, each with the lines that continue it. */
+  private void include(String directive) {
+variables.words(directive.substring(directive.indexOf(' '))).forEach(name -> shell.read(name).ifPresent(file -> shell.child(file.at(), () -> read(file))));
+}
+
+/** The lines of a text, each with the lines that continue it. */
   static List<Word> logicalLines(Word text) {
     List<Word> lines = new ArrayList<>();
     int number = text.at().line();
@@ -294,16 +295,19 @@ final class Makefile {
                       (exportsAll && name.matches("(?!MAKE|CURDIR|PWD)\\w+"))
                           || exported.contains(name))
               .forEach(name -> shell.export(name, new Word(variables.value(name), at)));
-          recipe.forEach(line -> shell.branch(line.runs, () -> run(line.text), () -> {}));
+          recipe.forEach(line -> shell.branch(line.runs, () -> run(line.text, line.runs), () -> {}));
         });
     variables.written.clear();
-    variables.written.putAll(outer);
+    variables.written.putAll(outer); variables.written.putAll(evaluated);
   }
 
-  private void run(Word line) {
+  private void run(Word line, Truth runs) {
     Matcher eval = Pattern.compile("@?\\$\\(eval (.*)\\)").matcher(line.marked());
     if (eval.matches()) {
-      assign(variables.expand(eval.group(1)), Truth.YES);
+      Map<String, String> before = new HashMap<>(variables.written);
+String text = variables.expand(eval.group(1));
+if (runs == Truth.YES && INCLUDE.matcher(text).matches()) { include(text); } else { assign(text, runs); }
+variables.written.forEach((name, value) -> { if (!value.equals(before.get(name))) { evaluated.put(name, value); } });
       return;
     }
     for (Word each : logicalLines(new Word(variables.expand(line.marked()), line.at()))) {

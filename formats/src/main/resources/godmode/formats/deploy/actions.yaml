@@ -2,7 +2,8 @@
 # expression for the name in lower case. The input `var-file` is the variable `$var_file`, and an
 # input that is not given is empty.
 appleboy/ssh-action: >-
-  passed=; for each in ${envs//,/ }; do passed+=$(printf 'export %s=%q; ' $each "${!each}"); done;
+  passed=; for each in ${envs//,/ }; do each=${each^^};
+  passed+=$(printf 'export %s=%q; ' $each "${!each}"); done;
   ssh "$host" "$passed$script";
   for each in $script_path; do ssh "$host" "$passed bash" < $each; done
 .*/.*ssh.*: ssh "$host" "$script$command"
