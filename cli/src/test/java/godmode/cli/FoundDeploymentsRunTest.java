@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.eclipse.jgit.api.Git;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,16 @@ class FoundDeploymentsRunTest {
   private static final String STRICT = "schema: 1\nregressions: error\ntransitions: error\n";
   private static final String DECLARED =
       STRICT + "deployments: {production: {commands: ['" + COMMAND + "']}}\n";
+
+  private static final String DATABASE =
+      """
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: %s}
+      spec:
+        replicas: %s
+        template: {spec: {containers: [{name: db, image: "postgres:17"}]}}
+      """;
 
   @TempDir private Path folder;
 
@@ -109,8 +120,88 @@ class FoundDeploymentsRunTest {
   }
 
   @Test
+  void the_same_chart_in_another_environment_is_no_rival_of_production() throws IOException {
+    assertThat(mainOf(shop(job("production", COMMAND), job("alpha", "helm install shop chart"))))
+        .isEqualTo("production written");
+    assertThat(mainOf(shop(job("bravo", COMMAND), job("alpha", "helm install shop chart"))))
+        .endsWith("guessed");
+  }
+
+  @Test
+  void commands_tell_production_from_staging() throws IOException {
+    String job = "  %s: {steps: [{run: '%s'}]}\n";
+    String staging = job.formatted("a", "helm install shop chart -n staging");
+
+    assertThat(mainOf(shop(staging, job.formatted("b", COMMAND + " -n prod"))))
+        .isEqualTo("production written");
+    assertThat(mainOf(shop(staging, job.formatted("b", COMMAND)))).endsWith("guessed");
+  }
+
+  @Test
+  void an_unread_workflow_for_production_is_said_first_and_fails_no_check() throws IOException {
+    Repository shop =
+        shop(
+            "  a: {steps: [{run: helm install shop chart}]}\n",
+            "  b: {uses: acme/ci/.github/workflows/deploy.yml@v1, with: {stage: prod}}\n");
+
+    assertThat(shop.command("failures").out().replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "Production is a guess",
+            "Not read: acme/ci/.github/workflows/deploy.yml, which may deploy production (.github/workflows/release.yml:4)",
+            "Your data");
+    assertThat(shop.validate("--fail-on", "warning", "--strict").code()).isZero();
+  }
+
+  @Test
+  void a_gitops_root_and_the_commands_of_its_stage_are_one_deployment() throws IOException {
+    Repository shop =
+        new Repository(folder)
+            .with(
+                ".github/workflows/release.yml",
+                "on: push\njobs:\n" + job("production", "terraform -chdir=infra apply"))
+            .with(
+                "infra/main.tf",
+                "resource \"aws_db_instance\" \"ledger\" { engine = \"mysql\" }\n");
+    for (String stage : List.of("production", "staging")) {
+      shop.with(
+              "clusters/" + stage + "/apps.yaml",
+              """
+              apiVersion: kustomize.toolkit.fluxcd.io/v1
+              kind: Kustomization
+              metadata: {name: apps, namespace: flux-system}
+              spec: {path: ./apps/%s, sourceRef: {kind: GitRepository, name: flux-system}}
+              """
+                  .formatted(stage))
+          .with("apps/" + stage + "/db.yaml", DATABASE.formatted(stage + "-db", 1));
+    }
+
+    assertThat(shop.command("failures").out().replaceAll("\\s+", " "))
+        .contains("as deployed by .github/workflows/release.yml:3", "ledger", "production-db")
+        .doesNotContain("staging-db");
+  }
+
+  @Test
+  void the_values_that_commands_give_are_not_missed_in_the_same_files() throws IOException {
+    String command = "COPIES=1 envsubst < k8s/db.yaml | kubectl apply -f -";
+    Repository shop =
+        new Repository(folder).with("k8s/db.yaml", DATABASE.formatted("db", "${COPIES}"));
+    assertThat(shop.validate("--explain").out()).contains("COPIES");
+
+    shop.with(".github/workflows/release.yml", "on: push\njobs:\n" + job("production", command));
+    assertThat(shop.validate().out()).doesNotContain("no value");
+    assertThat(shop.command("init", "--dry-run").out())
+        .contains("envsubst")
+        .doesNotContainPattern("\\d\\W+default");
+
+    shop.with(".godmode/config.yaml", DECLARED.replace(COMMAND, command));
+    assertThat(shop.validate().out()).doesNotContain("no value");
+    assertThat(shop.validate("--explain", "--env", "default").out()).contains("COPIES");
+  }
+
+  @Test
   void a_rival_an_unresolved_command_or_a_store_elsewhere_make_it_a_guess() throws IOException {
-    assertThat(mainOf(shop(job("production", COMMAND), job("paris", "helm install shop chart"))))
+    assertThat(
+            mainOf(shop(job("production", COMMAND), job("prod-paris", "helm install shop chart"))))
         .isEqualTo("production guessed");
     assertThat(mainOf(shop(job("production", COMMAND + "; kubectl apply -f $MORE"))))
         .isEqualTo("production guessed");

@@ -174,8 +174,9 @@ public final class Engine {
     List<DefinedEvidence> defined = definitions.evidence(view -> detect(view, notices));
     return new Analysis(
         SystemName.suggest(repository, folder),
-        new TopologyAssembler(id -> catalog.byId(id).map(Technology::type))
-            .assemble(reassigned, defined, original, cache),
+        definitions.withRemoteCalls(
+            new TopologyAssembler(id -> catalog.byId(id).map(Technology::type))
+                .assemble(reassigned, defined, original, cache)),
         snapshot.files().size(),
         notices,
         DevelopmentGuess.in(reassigned),

@@ -4,7 +4,9 @@ import godmode.core.assembly.evidence.DefinedEvidence;
 import godmode.core.assembly.evidence.DeploymentOrigin;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Evidence;
+import godmode.core.assembly.evidence.Omission;
 import godmode.core.assembly.evidence.RepositorySnapshot;
+import godmode.core.assembly.evidence.Topology;
 import godmode.core.facts.fact.Ground;
 import godmode.formats.ParsedRepository;
 import godmode.formats.ProblemSink;
@@ -12,15 +14,20 @@ import godmode.formats.ReadProblem;
 import godmode.formats.ansible.AnsibleReader;
 import godmode.formats.deploy.DeploymentDefinition;
 import godmode.formats.deploy.DeploymentFinder;
+import godmode.formats.kubernetes.Destination;
+import godmode.formats.kubernetes.KubernetesObjects;
 import godmode.formats.shell.Word;
 import godmode.record.Config;
 import godmode.record.ConfiguredDeployment;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +38,7 @@ public final class Definitions {
   private static final int FOUND_MAX = 8;
 
   private final Map<DeploymentDefinition, ParsedRepository> views = new LinkedHashMap<>();
+  private final List<Word> remoteCalls = new ArrayList<>();
 
   public Definitions(ParsedRepository repository, Config config) {
     for (ConfiguredDeployment entry : config.deployments()) {
@@ -41,6 +49,7 @@ public final class Definitions {
       views.put(declared, view);
     }
     if (views.isEmpty()) {
+      remoteCalls.addAll(DeploymentFinder.remoteCalls(repository.snapshot()));
       found(repository).forEach(it -> views.put(it, repository.deployedBy(apartFromDefault(it))));
     }
   }
@@ -59,7 +68,7 @@ public final class Definitions {
                         .map(DeploymentDefinition::environment)
                         .noneMatch(it.environment()::equals));
     return Stream.of(
-            scripted.stream(),
+            scripted.stream().map(it -> withGitOps(it, repository)),
             implied,
             AnsibleReader.guessedDeployments(repository.snapshot()).stream())
         .flatMap(definitions -> definitions)
@@ -73,6 +82,53 @@ public final class Definitions {
                 .thenComparing(it -> it.ground() != Ground.WRITTEN)
                 .thenComparing(it -> !it.environment().isNamedLikeProduction()))
         .limit(FOUND_MAX);
+  }
+
+  /**
+   * A pipeline often creates the cloud resources of a stage, and GitOps its applications. The roots
+   * of several clusters stay apart.
+   */
+  private static DeploymentDefinition withGitOps(
+      DeploymentDefinition definition, ParsedRepository repository) {
+    Environment stage = definition.environment();
+    if (definition.ground() != Ground.WRITTEN || stage.equals(Environment.DEFAULT)) {
+      return definition;
+    }
+    Set<String> roots = new TreeSet<>();
+    Set<String> rootsOfOthers = new HashSet<>();
+    Set<String> clusters = new HashSet<>();
+    for (KubernetesObjects unit : repository.of(KubernetesObjects.class)) {
+      for (Destination.Applier applier : unit.destination().appliers()) {
+        if (stage.selects(unit.environment())) {
+          roots.add(applier.root());
+          clusters.add(applier.cluster());
+        } else if (!unit.environment().equals(Environment.DEFAULT)) {
+          rootsOfOthers.add(applier.root());
+        }
+      }
+    }
+    return clusters.size() == 1 && Collections.disjoint(roots, rootsOfOthers)
+        ? new DeploymentDefinition(
+            stage,
+            definition.ground(),
+            definition.at(),
+            definition.commands(),
+            List.copyOf(roots),
+            definition.renderedFiles(),
+            definition.isNamedByPipeline(),
+            definition.isComplete())
+        : definition;
+  }
+
+  /**
+   * Notes in each deployment that production may be another one, which an unread workflow deploys.
+   */
+  public Topology withRemoteCalls(Topology topology) {
+    List<Omission> omissions =
+        remoteCalls.stream()
+            .map(it -> new Omission(Omission.Kind.WORKFLOW, it.text(), it.at()))
+            .toList();
+    return topology.with(topology.deployments().stream().map(it -> it.lacking(omissions)).toList());
   }
 
   private static DeploymentDefinition parse(
@@ -138,7 +194,6 @@ public final class Definitions {
         definition.ground(),
         definition.at(),
         definition.environment(),
-        definition.isNamedByPipeline(),
         isResolved,
         definition.gitOpsRoots());
   }

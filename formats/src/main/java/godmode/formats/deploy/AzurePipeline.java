@@ -21,7 +21,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Follows the stages, jobs, scripts and local templates of Azure Pipelines. The keys are those of {@code service-schema.json} in microsoft/azure-pipelines-vscode. */
+/**
+ * Follows the stages, jobs, scripts and local templates of Azure Pipelines. The keys are those of
+ * {@code service-schema.json} in microsoft/azure-pipelines-vscode.
+ */
 final class AzurePipeline {
   private static final Pattern FILE =
       Pattern.compile("(?i).*(pipeline|azure-?devops|\\.azdo/|\\.azure/).*\\.ya?ml");
@@ -34,8 +37,19 @@ final class AzurePipeline {
       Pattern.compile(
           "(?i)(?!.*install).*(deploy|terraform|helm|kube|compose|ansible|ssh|azure(cli|powershell)).*");
   private static final List<String> CHILDREN =
-      Stream.concat(Stream.of("extends", "stages", "jobs", "steps"),
-Stream.of("runOnce", "rolling", "canary").flatMap(strategy -> Stream.of("preDeploy", "deploy", "routeTraffic", "postRouteTraffic", "on.success").map(hook -> "strategy." + strategy + "." + hook + ".steps"))).toList();
+      Stream.concat(
+              Stream.of("extends", "stages", "jobs", "steps"),
+              Stream.of("runOnce", "rolling", "canary")
+                  .flatMap(
+                      strategy ->
+                          Stream.of(
+                                  "preDeploy",
+                                  "deploy",
+                                  "routeTraffic",
+                                  "postRouteTraffic",
+                                  "on.success")
+                              .map(hook -> "strategy." + strategy + "." + hook + ".steps")))
+          .toList();
   private static final int TEMPLATES_MAX = 100;
 
   private final RepositorySnapshot snapshot;
@@ -90,7 +104,8 @@ Stream.of("runOnce", "rolling", "canary").flatMap(strategy -> Stream.of("preDepl
                     it.environment(),
                     it.titles(),
                     it.commands(),
-                    isComplete && it.isComplete(), it.remoteCalls()))
+                    isComplete && it.isComplete(),
+                    it.remoteCalls()))
         .toList();
   }
 
@@ -116,7 +131,9 @@ Stream.of("runOnce", "rolling", "canary").flatMap(strategy -> Stream.of("preDepl
       for (ConfigNode child : inserted(owner.below(path))) {
         TreeMap<String, Supplier<String>> outer = new TreeMap<>(values);
         Truth holds = evaluate(fill(child.text("condition").orElse("true"))).truth().and(runs);
-        if (holds != Truth.NO && !fill(child.text("enabled").orElse("")).equalsIgnoreCase("false")) { runChild(
+        if (holds != Truth.NO
+            && !fill(child.text("enabled").orElse("")).equalsIgnoreCase("false")) {
+          runChild(
               child,
               shell,
               Stream.concat(
@@ -157,7 +174,9 @@ Stream.of("runOnce", "rolling", "canary").flatMap(strategy -> Stream.of("preDepl
                 step,
                 "inputs.script",
                 "inputs.inlineScript",
-                "inputs.filePath", "inputs.filename", "inputs.scriptPath")
+                "inputs.filePath",
+                "inputs.filename",
+                "inputs.scriptPath")
             : first(step, "script", "bash");
     isComplete &= !step.toString().contains("task.setvariable");
     if (script.isEmpty()) {
@@ -173,18 +192,29 @@ Stream.of("runOnce", "rolling", "canary").flatMap(strategy -> Stream.of("preDepl
         .forEach(
             it -> shell.export(it.key(), new Word(fill(it.value().written()), it.value().place())));
     String text = fill(script.get().written());
-Optional<String> folder = first(step, "workingDirectory", "inputs.workingDirectory", "inputs.workingFolder", "inputs.cwd").map(it -> fill(it.written()));
-if (script.equals(first(step, "inputs.filePath", "inputs.scriptPath"))) {
- // The path starts at the root of the repository, whatever the working folder is.
- String path = shell.absolute(text);
- text = ImpliedScript.quoted(path);
- if (task.matches("(?i)ShellScript@.*") && !step.text("inputs.disableAutoCwd").equals(Optional.of("true"))) {
-  folder = Optional.of(RepositoryPath.folder(path));
- }
-}
-folder.ifPresent(shell::changeFolder);
-String arguments = first(step, "inputs.arguments", "inputs.args", "inputs.scriptArguments").map(it -> " " + it.written()).orElse("");
-shell.run(new Word(text + fill(arguments), script.get().textPlace()));
+    Optional<String> folder =
+        first(
+                step,
+                "workingDirectory",
+                "inputs.workingDirectory",
+                "inputs.workingFolder",
+                "inputs.cwd")
+            .map(it -> fill(it.written()));
+    if (script.equals(first(step, "inputs.filePath", "inputs.scriptPath"))) {
+      // The path starts at the root of the repository, whatever the working folder is.
+      String path = shell.absolute(text);
+      text = ImpliedScript.quoted(path);
+      if (task.matches("(?i)ShellScript@.*")
+          && !step.text("inputs.disableAutoCwd").equals(Optional.of("true"))) {
+        folder = Optional.of(RepositoryPath.folder(path));
+      }
+    }
+    folder.ifPresent(shell::changeFolder);
+    String arguments =
+        first(step, "inputs.arguments", "inputs.args", "inputs.scriptArguments")
+            .map(it -> " " + it.written())
+            .orElse("");
+    shell.run(new Word(text + fill(arguments), script.get().textPlace()));
   }
 
   /** Opens a local template and sets its parameters. */

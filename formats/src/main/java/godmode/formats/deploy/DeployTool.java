@@ -77,8 +77,8 @@ public enum DeployTool {
   /** Whether a command of this tool changes what runs. */
   public boolean deploys(Command command) {
     return calls(command, deploying)
-// For Helm, this option selects the version of the chart.
-&& (this == HELM || !wordsOf(command).contains("--version"))
+        // For Helm, this option selects the version of the chart.
+        && (this == HELM || !wordsOf(command).contains("--version"))
         && (this != KUBECTL
             || command.options(Set.of()).has("-f", "--filename", "-k", "--kustomize"));
   }

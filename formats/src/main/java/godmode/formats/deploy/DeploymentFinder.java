@@ -1,11 +1,11 @@
 package godmode.formats.deploy;
 
-import godmode.formats.shell.Word;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.formats.shell.Command;
 import godmode.formats.shell.Scenario;
 import godmode.formats.shell.Unknowns;
+import godmode.formats.shell.Word;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,7 +27,8 @@ public final class DeploymentFinder {
 
   private static final int GUESS_STEPS_MAX = 15_000;
 
-  private record Found(List<DeploymentDefinition> definitions, List<Command> commands, List<Word> remoteCalls) {}
+  private record Found(
+      List<DeploymentDefinition> definitions, List<Command> commands, List<Word> remoteCalls) {}
 
   private final List<Job> followed = new ArrayList<>();
   private long stepsLeft;
@@ -45,9 +46,11 @@ public final class DeploymentFinder {
   }
 
   /** The workflows and actions of other repositories that seem to deploy production. */
-public static List<Word> remoteCalls(RepositorySnapshot snapshot) { return find(snapshot).remoteCalls; }
+  public static List<Word> remoteCalls(RepositorySnapshot snapshot) {
+    return find(snapshot).remoteCalls;
+  }
 
-private static Found find(RepositorySnapshot snapshot) {
+  private static Found find(RepositorySnapshot snapshot) {
     synchronized (snapshot) {
       Found found = snapshot.cache().find(Found.class, snapshot).orElseGet(() -> search(snapshot));
       snapshot.cache().keep(Found.class, snapshot, found, 0);
@@ -68,7 +71,13 @@ private static Found find(RepositorySnapshot snapshot) {
         jobs.stream()
             .flatMap(job -> job.commands().stream())
             .filter(command -> DeployTool.of(command).isPresent())
-            .distinct().toList(), jobs.stream().filter(Job::releasesProduction).flatMap(job -> job.remoteCalls().stream()).distinct().toList());
+            .distinct()
+            .toList(),
+        jobs.stream()
+            .filter(Job::releasesProduction)
+            .flatMap(job -> job.remoteCalls().stream())
+            .distinct()
+            .toList());
   }
 
   /** Returns false if the steps did not suffice. */

@@ -1,6 +1,5 @@
 package godmode.formats.deploy;
 
-import java.util.ArrayList;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.BundledText;
@@ -10,6 +9,7 @@ import godmode.formats.shell.Unknowns;
 import godmode.formats.shell.Word;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.YamlReader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +55,9 @@ final class GitHubSteps {
     this.shell = shell;
   }
 
-  List<Word> remoteCalls() { return remoteCalls; }
+  List<Word> remoteCalls() {
+    return remoteCalls;
+  }
 
   void run(List<ConfigNode> steps, GitHubContext job, String folder, Truth jobRuns) {
     for (ConfigNode step : steps) {
@@ -187,7 +189,8 @@ final class GitHubSteps {
                   .findFirst()
                   .orElse(step)
                   .textPlace()));
-    } else if (MAY_DEPLOY.matcher(name).matches()) { remoteCalls.add(new Word(name, step.at("uses").orElse(step).place()));
+    } else if (MAY_DEPLOY.matcher(name).matches()) {
+      remoteCalls.add(new Word(name, step.at("uses").orElse(step).place()));
     }
   }
 }

@@ -45,12 +45,13 @@ final class GitHubWorkflow {
           "(?i)(?!.*(deploy|release|apply|prod)).*(?<![a-z])(tests?|e2e|lint|smoke)(?![a-z]).*");
 
   /** Finds the words in the file name of a remote workflow that say that it deploys. */
-private static final Pattern DEPLOYS = Pattern.compile("(?i)deploy|apply|helm|terra|tofu|ansible|rollout|(?<![a-z])cd(?![a-z])");
+  private static final Pattern DEPLOYS =
+      Pattern.compile("(?i)deploy|apply|helm|terra|tofu|ansible|rollout|(?<![a-z])cd(?![a-z])");
 
-/** Finds those that name another purpose. A workflow with neither may still deploy. */
-private static final Pattern ASSISTS = Pattern.compile("(?i)build|test|lint|scan|notif|slack");
+  /** Finds those that name another purpose. A workflow with neither may still deploy. */
+  private static final Pattern ASSISTS = Pattern.compile("(?i)build|test|lint|scan|notif|slack");
 
-private final RepositorySnapshot snapshot;
+  private final RepositorySnapshot snapshot;
   private final List<Job> jobs = new ArrayList<>();
   private boolean isForReview;
   private int started;
@@ -267,16 +268,20 @@ private final RepositorySnapshot snapshot;
       Truth runs,
       boolean hasAllRows) {
     Optional<ConfigNode> remote = job.at("uses");
-String remoteName = remote.map(it -> it.written().split("@", 2)[0]).orElse("");
-String remoteFile = RepositoryPath.name(remoteName);
-context.readEnv(job);
+    String remoteName = remote.map(it -> it.written().split("@", 2)[0]).orElse("");
+    String remoteFile = RepositoryPath.name(remoteName);
+    context.readEnv(job);
     String environment =
         context.fill(
             job.text("environment")
                 .or(() -> job.text("environment.name"))
-                .or(() -> Stream.of("with.environment", "with.env", "with.stage").flatMap(it -> job.text(it).stream()).findFirst())
-// A called workflow can read the inputs of the event without being given them.
-.or(() -> remote.map(unused -> "${{ inputs.environment }}"))
+                .or(
+                    () ->
+                        Stream.of("with.environment", "with.env", "with.stage")
+                            .flatMap(it -> job.text(it).stream())
+                            .findFirst())
+                // A called workflow can read the inputs of the event without being given them.
+                .or(() -> remote.map(unused -> "${{ inputs.environment }}"))
                 .orElse(""));
     String folder =
         Stream.of(job, workflow)
@@ -296,13 +301,17 @@ context.readEnv(job);
                 : Job.Kind.HOSTED;
     jobs.add(
         new Job(
-            kind,
-            job.place(),
-            environment,
-            titles,
-            shell,
-            hasAllRows && (remote.isEmpty() || ASSISTS.matcher(remoteFile).find()))
-.calling(remote.filter(unused -> DEPLOYS.matcher(remoteFile).find()).map(it -> List.of(new Word(remoteName, it.place()))).orElseGet(steps::remoteCalls)));
+                kind,
+                job.place(),
+                environment,
+                titles,
+                shell,
+                hasAllRows && (remote.isEmpty() || ASSISTS.matcher(remoteFile).find()))
+            .calling(
+                remote
+                    .filter(unused -> DEPLOYS.matcher(remoteFile).find())
+                    .map(it -> List.of(new Word(remoteName, it.place())))
+                    .orElseGet(steps::remoteCalls)));
   }
 
   private static List<GitHubContext> matrix(ConfigNode job, GitHubContext context) {

@@ -25,14 +25,17 @@ import java.util.stream.Stream;
  * @param environment what the pipeline calls the target; empty if it does not say
  * @param titles the names that may tell the stage, the most specific first
  * @param isComplete false if a step that may deploy could not be followed
- * @param remoteCalls the workflows and actions that are not followed, and whose names say that they deploy
+ * @param remoteCalls the workflows and actions that are not followed, and whose names say that they
+ *     deploy
  */
 record Job(
     Kind kind,
     SourceLocation at,
     String environment,
     List<String> titles,
-    List<Command> commands, boolean isComplete, List<Word> remoteCalls) {
+    List<Command> commands,
+    boolean isComplete,
+    List<Word> remoteCalls) {
   /** Matches the commands that start a system for tests or for one pull request. */
   private static final Pattern FOR_TESTS =
       Pattern.compile(
@@ -71,7 +74,11 @@ record Job(
         shell.commands(),
         isComplete
             && shell.unread().isEmpty()
-            && shell.commands().stream().filter(it -> !DeployPrograms.contributes(it)).map(Job::line).noneMatch(NOT_FOLLOWED.asMatchPredicate()), List.of());
+            && shell.commands().stream()
+                .filter(it -> !DeployPrograms.contributes(it))
+                .map(Job::line)
+                .noneMatch(NOT_FOLLOWED.asMatchPredicate()),
+        List.of());
   }
 
   boolean usesTools() {
@@ -162,9 +169,12 @@ record Job(
     return !isComplete
         && isInPipeline()
         && (declared().equals(Optional.of(stage))
-            || (releasesProduction() && !stage.isBeforeProduction())); }
+            || (releasesProduction() && !stage.isBeforeProduction()));
+  }
 
-boolean releasesProduction() { return kind != Kind.NO_RELEASE && target().isNamedLikeProduction(); }
+  boolean releasesProduction() {
+    return kind != Kind.NO_RELEASE && target().isNamedLikeProduction();
+  }
 
   Optional<Environment> declared() {
     if (environment.isBlank() || !Unknowns.isKnown(environment)) {
@@ -243,9 +253,16 @@ boolean releasesProduction() { return kind != Kind.NO_RELEASE && target().isName
         at,
         environment,
         Stream.concat(names.stream(), titles.stream()).toList(),
-        commands, isComplete, remoteCalls); }
+        commands,
+        isComplete,
+        remoteCalls);
+  }
 
-Job calling(List<Word> calls) { return new Job(kind, at, environment, titles, commands, isComplete && calls.isEmpty(), calls); }
+  Job calling(List<Word> calls) {
+    return new Job(kind, at, environment, titles, commands, isComplete && calls.isEmpty(), calls);
+  }
 
-Job with(List<Command> newCommands) { return new Job(kind, at, environment, titles, newCommands, isComplete, remoteCalls); }
+  Job with(List<Command> newCommands) {
+    return new Job(kind, at, environment, titles, newCommands, isComplete, remoteCalls);
+  }
 }

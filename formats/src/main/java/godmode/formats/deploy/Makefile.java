@@ -52,8 +52,8 @@ final class Makefile {
   private final Map<String, String> overrides = new TreeMap<>();
   private boolean exportsAll;
 
-/** What {@code $(eval …)} has set, which outlasts the target. */
-private final Map<String, String> evaluated = new HashMap<>();
+  /** What {@code $(eval …)} has set, which outlasts the target. */
+  private final Map<String, String> evaluated = new HashMap<>();
 
   private Makefile(Shell shell, SourceLocation at) {
     this.shell = shell;
@@ -199,10 +199,13 @@ private final Map<String, String> evaluated = new HashMap<>();
   }
 
   private void include(String directive) {
-variables.words(directive.substring(directive.indexOf(' '))).forEach(name -> shell.read(name).ifPresent(file -> shell.child(file.at(), () -> read(file))));
-}
+    variables
+        .words(directive.substring(directive.indexOf(' ')))
+        .forEach(
+            name -> shell.read(name).ifPresent(file -> shell.child(file.at(), () -> read(file))));
+  }
 
-/** The lines of a text, each with the lines that continue it. */
+  /** The lines of a text, each with the lines that continue it. */
   static List<Word> logicalLines(Word text) {
     List<Word> lines = new ArrayList<>();
     int number = text.at().line();
@@ -295,19 +298,30 @@ variables.words(directive.substring(directive.indexOf(' '))).forEach(name -> she
                       (exportsAll && name.matches("(?!MAKE|CURDIR|PWD)\\w+"))
                           || exported.contains(name))
               .forEach(name -> shell.export(name, new Word(variables.value(name), at)));
-          recipe.forEach(line -> shell.branch(line.runs, () -> run(line.text, line.runs), () -> {}));
+          recipe.forEach(
+              line -> shell.branch(line.runs, () -> run(line.text, line.runs), () -> {}));
         });
     variables.written.clear();
-    variables.written.putAll(outer); variables.written.putAll(evaluated);
+    variables.written.putAll(outer);
+    variables.written.putAll(evaluated);
   }
 
   private void run(Word line, Truth runs) {
     Matcher eval = Pattern.compile("@?\\$\\(eval (.*)\\)").matcher(line.marked());
     if (eval.matches()) {
       Map<String, String> before = new HashMap<>(variables.written);
-String text = variables.expand(eval.group(1));
-if (runs == Truth.YES && INCLUDE.matcher(text).matches()) { include(text); } else { assign(text, runs); }
-variables.written.forEach((name, value) -> { if (!value.equals(before.get(name))) { evaluated.put(name, value); } });
+      String text = variables.expand(eval.group(1));
+      if (runs == Truth.YES && INCLUDE.matcher(text).matches()) {
+        include(text);
+      } else {
+        assign(text, runs);
+      }
+      variables.written.forEach(
+          (name, value) -> {
+            if (!value.equals(before.get(name))) {
+              evaluated.put(name, value);
+            }
+          });
       return;
     }
     for (Word each : logicalLines(new Word(variables.expand(line.marked()), line.at()))) {

@@ -1,6 +1,7 @@
 package godmode.templates.failures;
 
 import godmode.core.assembly.evidence.Environment;
+import godmode.core.assembly.evidence.Omission;
 import godmode.core.facts.fact.Ground;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.review.Review;
@@ -35,9 +36,29 @@ public final class DeploymentHeading {
                     + (isSelected(review)
                         ? ""
                         : ". Production is a guess: confirm it with godmode init"));
-    return others == 0
-        ? heading
-        : heading + " (" + SharedPhrases.count(others, "other") + ": --env)";
+    return heading
+        + (others == 0 ? "" : " (" + SharedPhrases.count(others, "other") + ": --env)")
+        + unreadWorkflow(review, shown);
+  }
+
+  private static String unreadWorkflow(Review review, Environment shown) {
+    return review.topology().deployment(shown).stream()
+        .flatMap(it -> it.omissions().stream())
+        .filter(it -> it.kind() == Omission.Kind.WORKFLOW)
+        .findFirst()
+        .filter(
+            unused ->
+                !isSelected(review)
+                    && review
+                        .mainDeployment()
+                        .filter(
+                            it -> it.environment().equals(shown) && it.ground() == Ground.GUESSED)
+                        .isPresent())
+        .map(
+            it ->
+                ". Not read: %s, which may deploy production (%s:%d)"
+                    .formatted(it.name(), it.at().file(), it.at().line()))
+        .orElse("");
   }
 
   /** Whether {@code --env} has left one of several deployments. */

@@ -69,6 +69,16 @@ final class Omissions {
             && context.design().services().stream()
                 .noneMatch(it -> context.isDeployed(it) && it.type() == ComponentType.SERVICE);
     return switch (first.kind()) {
+      case WORKFLOW ->
+          Optional.of(
+              new Gap(
+                  sentence
+                      .text("godmode did not read ")
+                      .names(names)
+                      .cited()
+                      .text(", which may deploy production")
+                      .end(),
+                  /* isMajor= */ context.design().environment().isBeforeProduction()));
       // A Terraform module whose source is not in the repository.
       case MODULE ->
           Optional.of(

@@ -87,7 +87,7 @@ final class DefinedDeployments {
             .orElseGet(() -> twin.isEmpty() && !isForTrying(found, origin));
     if (isFurther) {
       add(found);
-    } else if (twin.isPresent() && twin.get().origin().isEmpty()) {
+    } else if (twin.isPresent() && twin.get().origin().map(origin::includesRootsOf).orElse(true)) {
       deployments.replaceAll(
           it -> it.environment().equals(twin.get().environment()) ? it.from(origin) : it);
     }

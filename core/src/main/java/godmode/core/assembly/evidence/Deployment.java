@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Things that run together: one Compose invocation, or the manifests, releases and Terraform roots
@@ -84,6 +85,50 @@ public record Deployment(
         shared,
         formerContents,
         omissions);
+  }
+
+  /** The same deployment with further omissions. */
+  public Deployment lacking(List<Omission> more) {
+    return new Deployment(
+        environment,
+        files,
+        origin,
+        extent,
+        topology,
+        shared,
+        formerContents,
+        Stream.concat(omissions.stream(), more.stream()).toList());
+  }
+
+  /**
+   * Whether another one is only the conventional reading of the same files: that of the same stage
+   * or, if the commands are established, that with the default values.
+   */
+  public boolean supersedes(Deployment other) {
+    return isDefined()
+        && !other.isDefined()
+        && !other.environment.declaredProduction()
+        && !other.files.isEmpty()
+        && files.containsAll(other.files)
+        // Found commands may apply only a part of the files.
+        && (isDeclared() || deployedCount() >= other.deployedCount())
+        && origin
+            .filter(
+                it ->
+                    it.stage()
+                            .selects(
+                                other.origin.map(DeploymentOrigin::stage).orElse(other.environment))
+                        || (Environment.DEFAULT.selects(other.environment)
+                            && other.origin.isEmpty()
+                            && it.ground() != Ground.GUESSED
+                            && !it.stage().isBeforeProduction()))
+            .isPresent();
+  }
+
+  private long deployedCount() {
+    return topology.components().stream()
+        .filter(it -> it.presence() == ExistenceEvidenceKind.DEPLOYED)
+        .count();
   }
 
   /** Whether the configuration gives its commands. */

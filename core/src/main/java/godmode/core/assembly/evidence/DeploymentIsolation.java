@@ -168,7 +168,6 @@ final class DeploymentIsolation {
                     Ground.WRITTEN,
                     root.getKey(),
                     group.environment(),
-                    /* isStageStated= */ false,
                     appliedFiles.containsAll(group.files()),
                     List.copyOf(roots)));
   }

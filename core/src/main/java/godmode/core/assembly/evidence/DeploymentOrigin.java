@@ -10,8 +10,6 @@ import java.util.List;
  * @param ground answered by the configuration, written in a pipeline or GitOps, or guessed from a
  *     README or from a script that no pipeline calls
  * @param stage the name that the deployment has there
- * @param isStageStated whether a pipeline names the stage as its environment, and not just in a
- *     path
  * @param isResolved whether all of its commands could be followed
  * @param gitOpsRoots what Flux or Argo CD starts from, if one of them applies it
  */
@@ -19,6 +17,16 @@ public record DeploymentOrigin(
     Ground ground,
     SourceLocation at,
     Environment stage,
-    boolean isStageStated,
     boolean isResolved,
-    List<String> gitOpsRoots) {}
+    List<String> gitOpsRoots) {
+  /** Whether the stage, or each GitOps root, is called production. */
+  public boolean isForProduction() {
+    return stage.isNamedLikeProduction()
+        || (!gitOpsRoots.isEmpty()
+            && gitOpsRoots.stream().allMatch(it -> new Environment(it).isNamedLikeProduction()));
+  }
+
+  boolean includesRootsOf(DeploymentOrigin other) {
+    return !other.gitOpsRoots.isEmpty() && gitOpsRoots.containsAll(other.gitOpsRoots);
+  }
+}

@@ -13,6 +13,8 @@ public record Omission(Kind kind, String name, SourceLocation at) {
 
   /** The kind of part that is missing. */
   public enum Kind {
+    /** A workflow or an action that seems to deploy production, and that was not followed. */
+    WORKFLOW,
     /** A Terraform module that is not in the repository. */
     MODULE,
     /** An Argo CD application whose folder is not in the repository. */

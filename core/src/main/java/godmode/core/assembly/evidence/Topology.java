@@ -117,6 +117,20 @@ public record Topology(
     return deployment(name).map(Deployment::topology).orElse(this);
   }
 
+  /**
+   * Whether the commands of one of the others describe the files of a conventional deployment
+   * better.
+   */
+  public boolean isSuperseded(Environment name, List<Environment> others) {
+    return deployment(name)
+        .filter(
+            it ->
+                deployments.stream()
+                    .anyMatch(
+                        other -> other.supersedes(it) && others.contains(other.environment())))
+        .isPresent();
+  }
+
   /** Whether a place is in the files of other deployments only. */
   public boolean isForeign(SourceLocation place, Environment name) {
     Predicate<Deployment> containsPlace =

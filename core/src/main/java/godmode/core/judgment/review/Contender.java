@@ -101,6 +101,20 @@ record Contender(
         || origin().filter(it -> it.stage().isBeforeProduction()).isPresent();
   }
 
+  /** Whether it comes before production, or is applied from the same files under another name. */
+  boolean isOtherStageThan(Contender production) {
+    return isAppliedBeforeProduction()
+        || (origin()
+                .filter(it -> it.ground() == Ground.WRITTEN && !it.isForProduction())
+                .isPresent()
+            && production.files().containsAll(files())
+            && !production.leavesOutMuchOf(this));
+  }
+
+  boolean supersedes(Contender other) {
+    return deployment.flatMap(it -> other.deployment.filter(it::supersedes)).isPresent();
+  }
+
   boolean isNamedLikeProduction() {
     return environment().isNamedLikeProduction()
         || origin().filter(it -> it.stage().isNamedLikeProduction()).isPresent();
@@ -219,13 +233,21 @@ record Contender(
         || appliesAllStacksOf(other)) {
       return Set.of();
     }
+    // With other parameters, the components of a file have other names.
+    Set<String> ownFiles =
+        deployedBy(SourceFileKind.values())
+            .flatMap(it -> it.detectionSites().stream())
+            .map(it -> it.at().file())
+            .collect(Collectors.toSet());
     return other
         .deployedBy(SourceFileKind.values())
         .filter(it -> other.runs(it.id()) && !runs(it.id()))
         .filter(
             it ->
                 other.isCompose()
-                    || it.detectionSites().stream().noneMatch(site -> uses(site.at().file())))
+                    || it.detectionSites().stream()
+                        .map(site -> site.at().file())
+                        .noneMatch(file -> ownFiles.contains(file) || uses(file)))
         .map(Component::id)
         .collect(Collectors.toSet());
   }

@@ -59,18 +59,17 @@ public record MainDeployment(
         .orElseGet(() -> chosen(main, proposed.because(), Ground.GUESSED));
   }
 
-  /** Whether all of it is applied, and neither a name nor a size had to decide against a rival. */
+  /** Whether all of it is applied, and nothing else may be production or a part of it. */
   private static boolean isWritten(Contender main, DeploymentOrigin origin, List<Contender> all) {
-    boolean isStatedProduction = origin.isStageStated() && origin.stage().isNamedLikeProduction();
     return origin.ground() == Ground.WRITTEN
         && origin.isResolved()
         && !main.isAppliedBeforeProduction()
         && all.stream()
             .filter(it -> !it.environment().equals(main.environment()))
-            .filter(rival -> !isStatedProduction || !rival.isAppliedBeforeProduction())
+            .filter(it -> !origin.isForProduction() || !it.isOtherStageThan(main))
             .noneMatch(
                 rival ->
-                    rival.has(Ground.WRITTEN)
+                    (rival.has(Ground.WRITTEN) && !main.supersedes(rival))
                         || main.leavesOutMuchOf(rival)
                         || main.leavesOutProductionFilesOf(rival));
   }

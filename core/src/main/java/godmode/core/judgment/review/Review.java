@@ -139,8 +139,14 @@ public record Review(
    */
   public List<Design> offeredDesigns() {
     Environment shown = shownDesign().environment();
+    List<Environment> names = designs.stream().map(Design::environment).toList();
     return Contender.allOf(designs, topology).stream()
-        .filter(it -> it.environment().equals(shown) || (it.canBeStarted() && it.size() > 0))
+        .filter(
+            it ->
+                it.environment().equals(shown)
+                    || (it.canBeStarted()
+                        && it.size() > 0
+                        && !topology.isSuperseded(it.environment(), names)))
         .map(Contender::design)
         .toList();
   }

@@ -59,7 +59,12 @@ final class ReviewCoverage {
       Topology topology, List<Design> designs, List<UndecidedRuleResult> undecided) {
     ReviewCoverage coverage = new ReviewCoverage(topology);
     for (Design design : designs) {
-      if (!design.environment().isForDevelopment()) {
+      // The commands give the values that a superseded deployment lacks, unless --env leaves them
+      // out.
+      boolean isSuperseded =
+          topology.isSuperseded(
+              design.environment(), designs.stream().map(Design::environment).toList());
+      if (!design.environment().isForDevelopment() && !isSuperseded) {
         design.clusters().stream()
             // A store that holds only logs, metrics or traces keeps no data of the application.
             .filter(cluster -> !design.isObservabilityStore(cluster))
