@@ -132,12 +132,7 @@ class GroundsPropertiesTest {
     Set<String> renamed = established(json(system(seed, names, subfolder, platform)), names);
 
     assertThat(neutral).isNotEmpty();
-    assertThat(
-            Stream.concat(
-                neutral.stream().filter(it -> !renamed.contains(it)).map("lost: "::concat),
-                renamed.stream().filter(it -> !neutral.contains(it)).map("new: "::concat)))
-        .as("%s in %s", names, subfolder)
-        .isEmpty();
+    assertThat(differences(neutral, renamed)).as("%s in %s", names, subfolder).isEmpty();
   }
 
   @ParameterizedTest
@@ -168,6 +163,88 @@ class GroundsPropertiesTest {
     assertThat(system.command("failures").out())
         .doesNotContain("may stop", "Reaches further", "needed by")
         .contains("Not known");
+  }
+
+  static Stream<Arguments> ambiguousUnits() {
+    return AmbiguousUnit.ALL.stream()
+        .flatMap(
+            unit ->
+                Stream.of(Platform.COMPOSE, Platform.KUBERNETES).map(it -> Arguments.of(unit, it)));
+  }
+
+  private Repository system(AmbiguousUnit unit, String name, Platform platform) throws Exception {
+    Path root = Files.createDirectory(Files.createTempDirectory(folder, "case").resolve("shop"));
+    return unit.writeTo(new Repository(root), name, platform);
+  }
+
+  @ParameterizedTest
+  @MethodSource("ambiguousUnits")
+  void a_name_establishes_no_product_and_no_data(AmbiguousUnit unit, Platform platform)
+      throws Exception {
+    JsonNode report = json(system(unit, "ash", platform));
+    Set<String> neutral = established(report, List.of("ash", "oak"));
+
+    assertThat(
+            Stream.of("failures", "recovery")
+                .flatMap(it -> rows(report, it, false))
+                .anyMatch(it -> it.get("component").asText().equals("ash")))
+        .as("%s on %s", unit, platform)
+        .isEqualTo(unit.isShown());
+    for (String name : unit.names()) {
+      Set<String> renamed = established(json(system(unit, name, platform)), List.of(name, "oak"));
+      assertThat(differences(neutral, renamed))
+          .as("%s as %s on %s", unit, name, platform)
+          .isEmpty();
+    }
+  }
+
+  private static Stream<String> differences(Set<String> neutral, Set<String> renamed) {
+    return Stream.concat(
+        neutral.stream().filter(it -> !renamed.contains(it)).map("lost: "::concat),
+        renamed.stream().filter(it -> !neutral.contains(it)).map("new: "::concat));
+  }
+
+  @Test
+  void the_record_establishes_a_guessed_product() throws Exception {
+    Repository system =
+        system(AmbiguousUnit.of("db | acme/p | | 5432 | | | open"), "db", Platform.KUBERNETES);
+    assertThat(established(json(system), List.of("db"))).doesNotContain("no-restore #0");
+
+    system.with(
+        ".godmode/shop.design.yaml", "schema: 1\nstores:\n  db: {technology: postgresql}\n");
+
+    assertThat(established(json(system), List.of("db"))).contains("no-restore #0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "toolbox | postgres:17 | postgres, -c, fsync=off | | | | shown",
+        "exporter | acme/postgres | | 5432 | | | shown",
+        "ash | redis:7 | /start.sh | 26379 | | | shown"
+      })
+  void a_product_that_its_name_hides_blocks_only_if_enforced(String row) throws Exception {
+    AmbiguousUnit unit = AmbiguousUnit.of(row);
+    Repository system = system(unit, unit.names().get(0), Platform.KUBERNETES);
+
+    var result = system.command("check", "--fail-on", "warning");
+    assertThat(result.code()).as(result.out()).isZero();
+    system.with(".godmode/config.yaml", "schema: 1\nenforce: [names]\n");
+    assertThat(system.command("check", "--fail-on", "warning").code()).as(row).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"invoices, 1", "logs, 0"})
+  void that_an_unused_bucket_needs_a_backup_is_at_most_a_guess(String name, int guesses)
+      throws Exception {
+    JsonNode report =
+        json(
+            new Repository(folder)
+                .with("main.tf", "resource \"aws_s3_bucket\" \"%s\" {}\n".formatted(name)));
+
+    assertThat(rows(report, "recovery", false)).isEmpty();
+    assertThat(rows(report, "risks", false)).isEmpty();
+    assertThat(rows(report, "recovery", true)).hasSize(guesses);
   }
 
   private static String letters(String text) {

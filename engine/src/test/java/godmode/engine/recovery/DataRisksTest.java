@@ -100,8 +100,10 @@ class DataRisksTest {
         """;
 
     assertThat(risks("main.tf", text))
-        .map(Risk::message)
-        .containsExactly("No backup of votes and catalog was found in this repository");
+        .map(it -> it.isEstablished() + " " + it.message())
+        .containsExactly(
+            "true No backup of votes was found in this repository",
+            "false No backup of catalog was found in this repository");
   }
 
   @Test

@@ -15,8 +15,8 @@ class KeptFilesTest {
       """
       volumes: {media: {}, static: {}}
       services:
-        web: {image: "example/shop:1", volumes: ["static:/app/static", "media:/app/images"]}
-        worker: {image: "example/worker:1", volumes: ["media:/app/images"]}
+        web: {image: "example/shop:1", volumes: ["static:/app/static", "media:/app/media"]}
+        worker: {image: "example/worker:1", volumes: ["media:/app/media"]}
       """;
 
   private static final String ACCOUNT =
@@ -45,6 +45,9 @@ class KeptFilesTest {
     assertThat(risks("compose.prod.yaml", UPLOADS))
         .containsExactly("No backup of the files of web was found in this repository");
     assertThat(risks("compose.prod.yaml", UPLOADS + backup)).isEmpty();
+    assertThat(risks("compose.prod.yaml", UPLOADS.replace("/app/media", "/app/images")))
+        .as("only the name suggests uploads")
+        .isEmpty();
   }
 
   @Test
@@ -92,12 +95,12 @@ class KeptFilesTest {
   }
 
   @Test
-  void a_volume_named_after_a_search_index_is_rebuildable() {
+  void a_volume_at_the_path_of_a_search_index_is_rebuildable() {
     String compose =
         """
-        volumes: {%1$s: {}}
+        volumes: {index: {}}
         services:
-          finder: {image: "example/finder:1", volumes: ["%1$s:/data"]}
+          finder: {image: "example/finder:1", volumes: ["index:/%s/data"]}
         """;
 
     assertThat(risks("compose.prod.yaml", compose.formatted("letters")))

@@ -141,11 +141,17 @@ public final class ImpactAnalysis {
         Optional.empty(),
         step.component(),
         effect(step),
-        step.certainty(),
+        step.certainty().guessedUnless(!mayBeStore(function, step)),
         step.path(),
         recovery,
         OutcomeReason.of(step.because()),
         step.evidence());
+  }
+
+  /** A program is a function of its own only if it is no store. */
+  private boolean mayBeStore(String function, Step step) {
+    return function.equals(step.component())
+        && graph.node(function).filter(RuleSubject::isProductGuessed).isPresent();
   }
 
   private static Impact.Effect effect(Step step) {
@@ -194,7 +200,7 @@ public final class ImpactAnalysis {
                     givenFault,
                     hit.step.component(),
                     hit.effect(),
-                    hit.certainty(),
+                    hit.certainty().guessedUnless(!mayBeStore(function, hit.step)),
                     hit.step.path(),
                     hit.outage.recovery(),
                     hit.outage.reason(),

@@ -108,7 +108,7 @@ public final class Outages {
                   new Outage(
                       failure.writes() == Writes.STOP,
                       new StoreOutcome(subject, failure)
-                          .certainty()
+                          .ofOutage()
                           .guessedUnless(failure.writes() == Writes.STOP),
                       failure.causes(),
                       RecoveryEstimate.of(design, subject, failure),

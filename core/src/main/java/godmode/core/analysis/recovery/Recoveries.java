@@ -79,6 +79,7 @@ public final class Recoveries {
           case OFF -> StoreRecovery.Backup.NONE;
           case UNKNOWN, UNUSED -> StoreRecovery.Backup.NOT_FOUND;
         };
+    Ground ground = bestBackup.map(it -> groundOf(it, store)).orElse(Ground.WRITTEN);
     return new StoreRecovery(
         store.component(),
         backup,
@@ -91,7 +92,9 @@ public final class Recoveries {
             .toList(),
         backups,
         deletion,
-        bestBackup.map(it -> groundOf(it, store)).orElse(Ground.WRITTEN));
+        design.isDataGuessed(store.component()) && ground != Ground.ANSWERED
+            ? Ground.GUESSED
+            : ground);
   }
 
   /**

@@ -29,8 +29,8 @@ final class StoresOfRecord {
       EnumSet.of(ComponentType.SERVICE, ComponentType.WEB_APP, ComponentType.AUTH_SERVER);
 
   /**
-   * Matches a word in the name or path of a volume which says that its contents can be made again,
-   * as in {@code /var/cache/nginx}.
+   * Matches a word in the name of a bucket or the path of a volume which says that its contents can
+   * be made again, as in {@code /var/cache/nginx}.
    */
   private static final Pattern REPLACEABLE =
       Pattern.compile(
@@ -162,18 +162,11 @@ final class StoresOfRecord {
                         && backup.mode() == Precaution.Mode.UNUSED
                         && backup.by().isEmpty())
         || installation.storage().stream()
-            // A claim is often named after its service, which says nothing about its contents.
             .map(
                 it ->
-                    it.id()
-                            .name()
-                            .replaceFirst(
-                                "(?<![a-z])" + Pattern.quote(service.id()) + "(?![a-z])", "")
-                        + " "
-                        + it.mountPath())
-            .anyMatch(
-                volumeNameAndPath ->
-                    !REPLACEABLE.matcher(volumeNameAndPath).find()
-                        && !INDEX.matcher(volumeNameAndPath).find());
+                    service.fact(Attributes.DATA_MOUNT).value().orElse(it.mountPath())
+                        // A name can withdraw only a guess.
+                        + (service.isDataGuessed() ? " " + it.id().name() : ""))
+            .anyMatch(path -> !REPLACEABLE.matcher(path).find() && !INDEX.matcher(path).find());
   }
 }

@@ -165,6 +165,12 @@ public record Design(
     return ((RuleSubjectIndex<Cluster>) clusters).with(clusterId);
   }
 
+  /** Whether at most a name says that a component holds data of the product. */
+  public boolean isDataGuessed(String id) {
+    return service(id).filter(Service::isDataGuessed).isPresent()
+        || cluster(id).filter(it -> it.isDataGuessed() || isUnattachedBucket(it)).isPresent();
+  }
+
   /** What the platform keeps for a component. */
   public List<Installation> installationsOf(String componentId) {
     return installations.getOrDefault(componentId, List.of());

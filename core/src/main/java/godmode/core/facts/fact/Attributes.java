@@ -69,6 +69,21 @@ public final class Attributes {
   public static final Attribute<String> TECHNOLOGY =
       Attribute.declarable("technology", String.class, "stores.*.technology");
 
+  /** Present if the files leave open which product it runs, so that at most a name chooses one. */
+  public static final Attribute<Boolean> PRODUCT_GUESSED =
+      Attribute.observable("product-guessed", Boolean.class);
+
+  /**
+   * Present if only the name of a volume suggests that an application keeps state; false if a path
+   * at least shows uploads, which need a backup.
+   */
+  public static final Attribute<Boolean> DATA_GUESSED =
+      Attribute.observable("data-guessed", Boolean.class);
+
+  /** Where an application in Compose mounts its data volume. */
+  public static final Attribute<String> DATA_MOUNT =
+      Attribute.observable("data-mount", String.class);
+
   /**
    * {@link Orchestrator#COMPOSE} where only Compose files deploy it, so that it runs on one host.
    */

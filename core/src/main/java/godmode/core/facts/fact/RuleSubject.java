@@ -19,6 +19,20 @@ public interface RuleSubject {
     return facts().get(attribute);
   }
 
+  /**
+   * Whether the files leave open what it runs, so that all that follows from the product is a
+   * guess.
+   */
+  default boolean isProductGuessed() {
+    return facts().mentions(Attributes.PRODUCT_GUESSED)
+        && Ground.ofAny(fact(Attributes.TECHNOLOGY).origins()) != Ground.ANSWERED;
+  }
+
+  /** Whether it is a guess that it keeps any data. */
+  default boolean isDataGuessed() {
+    return isProductGuessed() || fact(Attributes.DATA_GUESSED).value().orElse(false);
+  }
+
   /** Whether a cloud provider runs it. */
   default boolean isManaged() {
     return fact(Attributes.ORCHESTRATOR).value().equals(Optional.of(Orchestrator.MANAGED));

@@ -43,9 +43,8 @@ public enum OptInSource {
     return Stream.of(values())
         .filter(
             source ->
-                source == NAMES
-                    ? wasSkipped(finding, topology)
-                    : finding.supportingFacts().stream().anyMatch(source::isSourceOf))
+                (source == NAMES && wasSkipped(finding, topology))
+                    || finding.supportingFacts().stream().anyMatch(source::isSourceOf))
         .toList();
   }
 

@@ -47,6 +47,11 @@ public record Risk(
     this(cause, components, damage, trigger, certainty, text, fix, evidence, List.of());
   }
 
+  Risk asGuess() {
+    return new Risk(
+        cause, components, damage, trigger, Certainty.GUESSED, text, fix, evidence, findings);
+  }
+
   /** The name by which a design record dismisses it, such as {@code outage:api}. */
   public String id() {
     return cause.id(component());

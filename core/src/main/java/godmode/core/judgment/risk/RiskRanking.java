@@ -3,11 +3,14 @@ package godmode.core.judgment.risk;
 import godmode.core.analysis.dependency.MessagePath;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.DismissedRisk;
+import godmode.core.assembly.evidence.UnreadInput;
+import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.review.Review;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
@@ -108,21 +111,43 @@ final class RiskRanking {
             system.deliveries().stream().filter(it -> !unused.contains(it.path())).toList(),
             findings));
     if (mayRunInProduction(design, review)) {
-      computed.addAll(
-          RecoveryRisks.of(
-              design,
-              system.recovery(),
-              review.topology().unread().stream()
-                  .filter(
-                      it ->
-                          !it.isDetail()
-                              && !it.isLeftOut()
-                              && !it.isCode()
-                              && review.reaches(design.environment(), it))
-                  .toList()));
+      List<UnreadInput> unread =
+          review.topology().unread().stream()
+              .filter(
+                  it ->
+                      !it.isDetail()
+                          && !it.isLeftOut()
+                          && !it.isCode()
+                          && review.reaches(design.environment(), it))
+              .toList();
+      // A guessed store must not appear in the message of an established risk.
+      Grouping.by(system.recovery().stream(), it -> design.isDataGuessed(it.component()))
+          .forEach(it -> computed.addAll(RecoveryRisks.of(design, it, unread)));
       computed.addAll(RestartRisks.of(design, system.analysis(), importance));
     }
-    return findings.mergedWith(computed, importance);
+    return findings.mergedWith(computed, importance).stream()
+        .map(it -> needsGuessedProduct(it) ? it.asGuess() : it)
+        .toList();
+  }
+
+  /**
+   * Findings and backups depend on the product. The outcomes of faults have grounds of their own.
+   */
+  private boolean needsGuessedProduct(Risk risk) {
+    if (!risk.findings().isEmpty() && !risk.isOutageOfComponent()) {
+      return design
+              .cluster(risk.component())
+              .filter(
+                  it ->
+                      it.isProductGuessed()
+                          || (it.facts().mentions(Attributes.PRODUCT_GUESSED.ofVoters())
+                              && risk.damage() != Risk.Damage.ALL_DATA))
+              .isPresent()
+          || (risk.damage() == Risk.Damage.ALL_DATA && design.isDataGuessed(risk.component()));
+    }
+    return EnumSet.of(Risk.Damage.NO_BACKUP_FOUND, Risk.Damage.NO_RESTORE, Risk.Damage.RECENT_DATA)
+            .contains(risk.damage())
+        && risk.components().stream().anyMatch(design::isDataGuessed);
   }
 
   private Comparator<Risk> order() {

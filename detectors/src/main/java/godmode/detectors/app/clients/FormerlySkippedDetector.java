@@ -38,7 +38,7 @@ public final class FormerlySkippedDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     UnitGroups.of(repository, catalog).stream()
         .flatMap(it -> it.servers().stream())
-        .filter(it -> ProductFromNames.isLoadGenerator(it.name()))
+        .filter(it -> ProductFromNames.isLoadGenerator(it.name()) || it.product().isDespiteName())
         .forEach(it -> mark(it, "", sink));
     ComposeUnits.forEach(
         repository,

@@ -61,6 +61,9 @@ public final class ComponentDetector implements Detector {
     ContainerProduct product =
         unit.isJob() && !unit.product().isJob() ? ContainerProduct.job(unit.at()) : unit.product();
     ComponentSeen claim = seen(unit, product);
+    if (product.isGuessed()) {
+      out.attribute(unit.name(), ObservedValue.stated(Attributes.PRODUCT_GUESSED, true, unit.at()));
+    }
     // A unit that is deployed only under an unknown condition may not exist.
     if (!unit.isCertain()) {
       out.inferred(claim, unit.at());

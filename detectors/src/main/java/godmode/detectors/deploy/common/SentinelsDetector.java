@@ -32,6 +32,25 @@ public final class SentinelsDetector extends UnitDetector {
       count(group, watch, sink);
       quorum(group, watch, sink);
     }
+    List<DeployedUnit> parts =
+        group.servers().stream()
+            .flatMap(DeployedUnit::withSidecars)
+            .filter(it -> it.product().isRedis() || it.product().isSentinel())
+            .toList();
+    // A script that may start a Sentinel leaves the failover of each server open.
+    if (parts.stream()
+        .anyMatch(
+            it ->
+                it.product().isGuessed()
+                    && it.command().words().stream().anyMatch(word -> word.contains(".sh")))) {
+      parts.forEach(
+          it ->
+              state(
+                  group,
+                  it,
+                  ObservedValue.stated(Attributes.PRODUCT_GUESSED.ofVoters(), true, it.at()),
+                  sink));
+    }
   }
 
   private void count(UnitGroup group, Sentinels.Watch watch, EvidenceSink sink) {
@@ -50,7 +69,12 @@ public final class SentinelsDetector extends UnitDetector {
     // The sum is known only if the count of each unit is.
     if (counts.size() == sentinels.size()) {
       int sum = counts.stream().mapToInt(Integer::intValue).sum();
-      state(group, server, ObservedValue.stated(Attributes.SENTINELS, sum, at), sink);
+      reportOptIn(
+          group,
+          server,
+          ObservedValue.stated(Attributes.SENTINELS, sum, at),
+          cited.product().isDespiteName(),
+          sink);
     } else {
       Claim unreadClaim =
           new AttributeUnread(

@@ -11,6 +11,8 @@ import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.ImageDirectories;
 import godmode.detectors.deploy.unit.Mount;
 import godmode.detectors.deploy.unit.UnitGroup;
+import godmode.detectors.server.role.ProductFromNames;
+import godmode.detectors.server.workload.DataDirectoryMountCheck;
 import godmode.detectors.server.workload.StorageKindResolver;
 import godmode.detectors.server.workload.StorageKindResolver.Volume;
 import java.util.Comparator;
@@ -32,7 +34,22 @@ public final class StorageDetector extends UnitDetector {
   @Override
   void detect(UnitGroup group, EvidenceSink sink) {
     for (DeployedUnit unit : group.servers()) {
-      facts(unit).forEach(fact -> report(group, unit, fact, sink));
+      Optional<Mount> ofPod =
+          unit.dataMount()
+              .filter(it -> !unit.product().isStateful() && group.platform().equals("kubernetes"));
+      boolean isNamedCache = ofPod.filter(it -> ProductFromNames.isCache(it.source())).isPresent();
+      facts(unit).forEach(fact -> reportOptIn(group, unit, fact, isNamedCache, sink));
+      // Unlike a claim, a folder of the node or the pod can count merely for its volume's name.
+      ofPod
+          .filter(it -> !it.isDurable() || it.nodeFolder().isPresent())
+          .filter(it -> !new DataDirectoryMountCheck.Folder(it.path(), "", it.at()).isForData())
+          .ifPresent(
+              it ->
+                  report(
+                      group,
+                      unit,
+                      ObservedValue.stated(Attributes.DATA_GUESSED, true, it.at()),
+                      sink));
     }
   }
 

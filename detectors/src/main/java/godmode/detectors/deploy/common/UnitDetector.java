@@ -22,6 +22,20 @@ abstract class UnitDetector implements Detector {
 
   abstract void detect(UnitGroup group, EvidenceSink sink);
 
+  /** Findings need the opt-in {@code names} if they rest on a fact that a name speaks against. */
+  final void reportOptIn(
+      UnitGroup group,
+      DeployedUnit unit,
+      ObservedValue<?> fact,
+      boolean isDespiteName,
+      EvidenceSink sink) {
+    if (isDespiteName) {
+      unit.sources().forEach(it -> sink.of("names", it).attribute(unit.name(), fact));
+    } else {
+      report(group, unit, fact, sink);
+    }
+  }
+
   /** Reports a fact as stated by the files, even if its value is a default. */
   final void state(UnitGroup group, DeployedUnit unit, ObservedValue<?> fact, EvidenceSink sink) {
     group

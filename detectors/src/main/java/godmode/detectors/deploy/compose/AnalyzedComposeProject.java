@@ -189,6 +189,15 @@ final class AnalyzedComposeProject {
           productsByContainer.put(
               server.get().name(),
               ContainerProduct.inferred(technology.get(), target.setting().at()));
+        } else if (server.isPresent()
+            && technology.isPresent()
+            && technology.equals(identity(server.get()).technology())
+            // Clients address a Sentinel just as they do a server.
+            && (identity(server.get()).directness() == InferenceLevel.STATED
+                ? !identity(server.get()).isRedis()
+                : server.get().isPulled())) {
+          productsByContainer.put(
+              server.get().name(), identity(server.get()).guessedUnless(/* isShown= */ true));
         }
       }
     }

@@ -77,8 +77,8 @@ final class ComposeMounts {
         .findFirst();
   }
 
-  /** Whether a mount shows that a program keeps data, whatever it is. */
-  static boolean isForData(Mount mount) {
+  /** Whether a mount shows that a program keeps data, given this name for its volume. */
+  static boolean isForData(Mount mount, String name) {
     // Programs keep their state in /var/lib, but /var/lib/docker is mounted by monitoring agents.
     boolean isInStateFolder =
         mount.path().startsWith("/var/lib/") && !mount.path().startsWith("/var/lib/docker");
@@ -88,8 +88,8 @@ final class ComposeMounts {
         && !mount.source().isEmpty()
         && mount.mayHoldStoreData()
         && (isInStateFolder
-            || Stream.of(mount.path(), mount.source())
-                .anyMatch(text -> new Folder(text, mount.source(), mount.at()).isForData()));
+            || Stream.of(mount.path(), name)
+                .anyMatch(text -> new Folder(text, "", mount.at()).isForData()));
   }
 
   private static Mount mount(ComposeMount mount, ComposeProject project) {

@@ -96,7 +96,7 @@ public final class ComposeUnits {
         container.scripts(),
         () -> files(container, visibleFiles),
         mounts,
-        mounts.stream().filter(ComposeMounts::isForData).findFirst(),
+        mounts.stream().filter(it -> ComposeMounts.isForData(it, it.source())).findFirst(),
         new DeployedUnit.ClientPorts(usedPorts, /* areUsed= */ true),
         // The host name is stable if it is set, or if the container uses the host's network.
         service.hostname().flatMap(ConfigNode::text).isPresent() || isOnHost(container),

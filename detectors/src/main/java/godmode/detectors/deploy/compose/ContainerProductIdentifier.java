@@ -9,6 +9,7 @@ import godmode.detectors.server.role.ContainerProduct;
 import godmode.detectors.server.role.ContainerProductHints;
 import godmode.detectors.server.role.ProductFromNames;
 import godmode.detectors.server.role.ProductResolver;
+import godmode.detectors.server.role.ScriptedStores;
 import godmode.detectors.server.settings.ServerExecutables;
 import godmode.formats.compose.ComposeMount;
 import godmode.formats.compose.ComposeService;
@@ -98,12 +99,14 @@ final class ContainerProductIdentifier {
             || product.runs("valkey")
             || ServerExecutables.isSentinel(container.words()))
         && isSentinel(container)) {
-      return ContainerProduct.inferred(
-          ComponentType.COORDINATION, /* technology= */ Optional.empty(), container.imageAt());
+      return ContainerProduct.sentinel(container.imageAt());
     }
     return product.isKnown()
-        ? product
-        : byGatewayName(container).orElseGet(() -> ContainerProduct.unknown(container.at()));
+        ? ScriptedStores.refine(
+            product, hints, container.name(), OneOffContainers.showsServer(container))
+        : byGatewayName(container)
+            .orElseGet(() -> ContainerProduct.unknown(container.at()))
+            .guessedUnless(!product.isGuessed());
   }
 
   /** The containers that it depends on and whose images hold the same store as its own. */
@@ -120,15 +123,16 @@ final class ContainerProductIdentifier {
         .map(Base::technology)
         .or(() -> catalog.byImage(container.image()))
         .filter(it -> it.type().keepsState())
+        // A Sentinel waits for its server just as a job does.
+        .filter(it -> !it.id().matches("redis|valkey"))
         .map(Technology::id);
   }
 
-  /** Whether its image, command or name says that it is started as a Sentinel. */
+  /** Whether its image or command says that it is started as a Sentinel. */
   static boolean isSentinel(Container container) {
     String command = container.commandText();
     return ProductFromNames.imageName(container.image()).contains("sentinel")
-        || ServerExecutables.isSentinel(
-            command.isEmpty() ? List.of() : List.of(command), container.name());
+        || ServerExecutables.isSentinel(command.isEmpty() ? List.of() : List.of(command));
   }
 
   private ContainerProductHints hintsOf(Container container) {

@@ -129,10 +129,15 @@ final class OneOffContainers {
     return peers.stream().anyMatch(it -> !scriptsOf(it).equals(scriptsOf(container)))
         && ENDS_WITH_SCRIPT.matcher(command).matches()
         && container.ports().isEmpty()
-        && container.service().tree().get("healthcheck.test").isEmpty()
         && !ContainerProductIdentifier.isSentinel(container)
-        && container.scripts().stream()
-            .noneMatch(it -> SERVER_COMMAND.matcher(it.value()).matches());
+        && !showsServer(container);
+  }
+
+  /** Whether it has a health check, or one of its scripts starts a server. */
+  static boolean showsServer(Container container) {
+    return container.service().tree().get("healthcheck.test").isPresent()
+        || container.scripts().stream()
+            .anyMatch(it -> SERVER_COMMAND.matcher(it.value()).matches());
   }
 
   private static List<String> scriptsOf(Container container) {

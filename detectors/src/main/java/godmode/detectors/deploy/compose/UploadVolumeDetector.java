@@ -3,8 +3,10 @@ package godmode.detectors.deploy.compose;
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Claim;
 import godmode.core.assembly.evidence.EvidenceSink;
+import godmode.core.assembly.evidence.ObservedValue;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.catalog.TechnologyLookup;
+import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.resource.Precaution;
 import godmode.detectors.Detector;
 import godmode.detectors.deploy.unit.DataMounts;
@@ -47,11 +49,15 @@ public final class UploadVolumeDetector implements Detector {
       List<DeployedUnit> units = project.group().units();
       Set<String> visitedVolumes = new HashSet<>();
       for (DeployedUnit unit : project.group().servers()) {
-        for (Mount mount : unit.mounts()) {
+        List<Mount> uploads =
+            unit.mounts().stream().filter(it -> holdsFiles(it, unit, project, repository)).toList();
+        for (ObservedValue<?> fact : signsOfData(unit, uploads)) {
+          unit.sources().forEach(it -> sink.of(id(), it).attribute(unit.name(), fact));
+        }
+        for (Mount mount : uploads) {
           // Known products have their own rules for their data. A volume that several services
           // mount is reported once, and none is reported that a container or a script may back up.
           if (unit.technology().isEmpty()
-              && holdsFiles(mount, unit, project, repository)
               && visitedVolumes.add(mount.source())
               && units.stream().noneMatch(it -> accountsFor(it, mount.source()))
               && !isInBackupScript(repository, mount)) {
@@ -79,7 +85,8 @@ public final class UploadVolumeDetector implements Detector {
   private static boolean holdsFiles(
       Mount mount, DeployedUnit unit, AnalyzedComposeProject project, ParsedRepository repository) {
     if (mount.kind() != Mount.Kind.BIND) {
-      return mount.kind() == Mount.Kind.VOLUME && UPLOADS.matcher(mount.source()).find();
+      return mount.kind() == Mount.Kind.VOLUME
+          && (UPLOADS.matcher(mount.source()).find() || isAtUploads(mount));
     }
     // A job does not receive uploads, and an absolute path on the host lies outside the project,
     // where nothing is known about it.
@@ -91,6 +98,27 @@ public final class UploadVolumeDetector implements Detector {
                 folder ->
                     repository.files().below(folder).stream()
                         .allMatch(file -> file.name().startsWith(".")));
+  }
+
+  /** The path that shows an application's data, or else that only a volume's name suggests any. */
+  private static List<ObservedValue<?>> signsOfData(DeployedUnit unit, List<Mount> uploads) {
+    boolean hasUploadPath =
+        uploads.stream().anyMatch(it -> it.kind() == Mount.Kind.BIND || isAtUploads(it));
+    if (unit.product().isStateful()
+        || (unit.dataMount().isEmpty() && (hasUploadPath || uploads.isEmpty()))) {
+      return List.of();
+    }
+    return List.of(
+        unit.mounts().stream()
+            .filter(it -> ComposeMounts.isForData(it, /* name= */ ""))
+            .findFirst()
+            .<ObservedValue<?>>map(
+                it -> ObservedValue.stated(Attributes.DATA_MOUNT, it.path(), it.at()))
+            .orElse(ObservedValue.stated(Attributes.DATA_GUESSED, !hasUploadPath, unit.at())));
+  }
+
+  private static boolean isAtUploads(Mount mount) {
+    return UPLOADS.matcher(mount.path()).find();
   }
 
   /** Whether the unit may copy the volume, or is already known to keep its data there. */

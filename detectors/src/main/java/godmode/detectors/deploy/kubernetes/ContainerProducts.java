@@ -2,12 +2,11 @@ package godmode.detectors.deploy.kubernetes;
 
 import godmode.core.facts.catalog.TechnologyLookup;
 import godmode.core.facts.fact.SourceLocation;
-import godmode.core.facts.vocabulary.ComponentType;
 import godmode.detectors.server.role.ContainerProduct;
 import godmode.detectors.server.role.ContainerProductHints;
 import godmode.detectors.server.role.ProductFromNames;
 import godmode.detectors.server.role.ProductResolver;
-import godmode.detectors.server.role.RoleFromCommand;
+import godmode.detectors.server.role.ScriptedStores;
 import godmode.detectors.server.settings.ServerExecutables;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.settings.ContainerCommand;
@@ -16,7 +15,6 @@ import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,23 +33,20 @@ final class ContainerProducts {
     ContainerProductHints hints = hintsOf(object, container);
     ContainerProduct product = ProductResolver.of(hints, catalog);
     // A Redis Sentinel is reported as a coordinator without a product of its own.
-    if (isSentinel(container, hints, product)) {
-      return ContainerProduct.inferred(
-          ComponentType.COORDINATION, Optional.empty(), hints.imageAt());
+    if (isSentinel(hints, product)) {
+      return ContainerProduct.sentinel(hints.imageAt());
     }
-    // A container with its own entry point, no ports and a tool's name uses the product's image
-    // only for its clients.
-    boolean isToolbox =
+    boolean isNamedToolbox =
         product.isKnown()
             && ProductFromNames.isToolbox(object.name())
             && hints.hasEntryPoint()
             && container.at("ports").isEmpty();
-    // TOOL is the catalog entry for a command-line client.
-    return catalog
-        .byId(RoleFromCommand.TOOL)
-        .filter(tool -> isToolbox)
-        .map(tool -> ContainerProduct.stated(tool.type(), tool, hints.imageAt()))
-        .orElse(product);
+    return ScriptedStores.refine(
+        isNamedToolbox ? product.despiteName() : product,
+        hints,
+        container.text("name").orElse(""),
+        container.at("readinessProbe").isPresent()
+            || object.root().get("spec.volumeClaimTemplates").isPresent());
   }
 
   /** The words of a container's command and arguments. */
@@ -70,12 +65,10 @@ final class ContainerProducts {
     return ports;
   }
 
-  private static boolean isSentinel(
-      ConfigNode container, ContainerProductHints hints, ContainerProduct product) {
+  private static boolean isSentinel(ContainerProductHints hints, ContainerProduct product) {
     return ServerExecutables.isSentinel(hints.words())
         || (product.isRedis()
-            && (ServerExecutables.isSentinel(hints.words(), container.text("name").orElse(""))
-                || has(hints.variables(), "SENTINEL", "true")
+            && (has(hints.variables(), "SENTINEL", "true")
                 || ProductFromNames.imageName(hints.image())
                     .toLowerCase(Locale.ROOT)
                     .contains("sentinel")));

@@ -153,9 +153,8 @@ record VolumeMount(ConfigNode written, Optional<ConfigNode> volume, Optional<Con
             text -> new DataDirectoryMountCheck.Folder(text, name, written.place()).isForData());
   }
 
-  /** Whether its path or its name says that its contents can be made again. */
+  /** Whether its path says that its contents can be made again. */
   boolean isCache() {
-    return ProductFromNames.words(path() + "/" + written.text("name").orElse("")).stream()
-        .anyMatch(word -> word.matches("cache|scratch|te?mp|logs?"));
+    return ProductFromNames.isCache(path());
   }
 }

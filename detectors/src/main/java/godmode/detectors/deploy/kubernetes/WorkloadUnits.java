@@ -116,7 +116,11 @@ public final class WorkloadUnits {
                 mount ->
                     PodMounts.of(mount, workload, references).withNodeFolder(nodeFolder(mount)))
             .toList(),
-        workload.dataMount().map(mount -> PodMounts.of(mount, workload, references)),
+        workload
+            .dataMount()
+            .map(
+                mount ->
+                    PodMounts.of(mount, workload, references).withNodeFolder(nodeFolder(mount))),
         new DeployedUnit.ClientPorts(servedPorts(workload), /* areUsed= */ false),
         /* hasStableHostname= */ isStatefulSet(workload),
         PodSpecs.of(object).flatMap(pod -> pod.at("hostname")),

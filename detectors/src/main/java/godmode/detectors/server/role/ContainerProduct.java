@@ -14,14 +14,26 @@ import java.util.Optional;
  * @param technology the product in the catalog; empty if unknown
  * @param directness whether the image names it, or it is inferred from other signs
  * @param places where that is written
+ * @param isGuessed whether the files leave the product open, so that at most a name chooses it
+ * @param isDespiteName whether its name suggests something else; findings then need an opt-in
  */
 public record ContainerProduct(
     Optional<ComponentType> type,
     Optional<Technology> technology,
     InferenceLevel directness,
-    List<SourceLocation> places) {
+    List<SourceLocation> places,
+    boolean isGuessed,
+    boolean isDespiteName) {
   public ContainerProduct {
     places = List.copyOf(places);
+  }
+
+  public ContainerProduct(
+      Optional<ComponentType> type,
+      Optional<Technology> technology,
+      InferenceLevel directness,
+      List<SourceLocation> places) {
+    this(type, technology, directness, places, /* isGuessed= */ false, /* isDespiteName= */ false);
   }
 
   /** A program that the catalog does not know. */
@@ -53,6 +65,19 @@ public record ContainerProduct(
   public static ContainerProduct job(SourceLocation at) {
     return new ContainerProduct(
         Optional.of(ComponentType.JOB), Optional.empty(), InferenceLevel.STATED, List.of(at));
+  }
+
+  public static ContainerProduct sentinel(SourceLocation at) {
+    return inferred(ComponentType.COORDINATION, Optional.empty(), at);
+  }
+
+  public ContainerProduct guessedUnless(boolean isShown) {
+    return new ContainerProduct(type, technology, directness, places, !isShown, isDespiteName);
+  }
+
+  public ContainerProduct despiteName() {
+    return new ContainerProduct(
+        type, technology, directness, places, isGuessed, /* isDespiteName= */ true);
   }
 
   public boolean isKnown() {

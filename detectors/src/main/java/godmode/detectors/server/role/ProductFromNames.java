@@ -141,6 +141,11 @@ public final class ProductFromNames {
     return words(name).stream().anyMatch(word -> word.matches("tool(s|box|set)"));
   }
 
+  /** Whether a name or a path speaks of contents that can be made again. */
+  public static boolean isCache(String name) {
+    return words(name).stream().anyMatch(word -> word.matches("cache|scratch|te?mp|logs?"));
+  }
+
   /** Whether a name has the technology in it, in one of the usual spellings. */
   public static boolean isNamedAfter(String name, Technology technology) {
     return words(name).stream().anyMatch(word -> isNameOf(word, technology));

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -76,7 +77,12 @@ public final class ProductResolver {
   private final ContainerProductHints container;
   private final TechnologyLookup catalog;
 
-  private ProductResolver(ContainerProductHints container, TechnologyLookup catalog) {
+  /** The name of the container; empty to assume whichever name fits a product best. */
+  private final Optional<String> givenName;
+
+  private ProductResolver(
+      ContainerProductHints container, Optional<String> givenName, TechnologyLookup catalog) {
+    this.givenName = givenName;
     this.container = container;
     this.catalog = catalog;
   }
@@ -88,8 +94,75 @@ public final class ProductResolver {
     return imageTechnology
         .flatMap(image -> role(image, container, catalog))
         .map(it -> ContainerProduct.stated(type(it, container), it, container.imageAt()))
-        .or(() -> new ProductResolver(container, catalog).infer())
-        .orElseGet(() -> ContainerProduct.unknown(container.imageAt()));
+        .orElseGet(() -> ofUnknownImage(container, catalog));
+  }
+
+  /** If some name would make it a product, that is either shown or a guess under every name. */
+  private static ContainerProduct ofUnknownImage(
+      ContainerProductHints container, TechnologyLookup catalog) {
+    ProductResolver nameless = new ProductResolver(container, Optional.empty(), catalog);
+    Optional<ContainerProduct> possible = nameless.infer();
+    Optional<ContainerProduct> named =
+        new ProductResolver(container, Optional.of(container.name()), catalog).infer();
+    Optional<ContainerProduct> shown =
+        nameless
+            .byProgram()
+            .or(() -> possible.filter(it -> it.technology().filter(nameless::isShown).isPresent()));
+    return named
+        .map(
+            it ->
+                it.guessedUnless(
+                    it.technology().equals(shown.flatMap(ContainerProduct::technology))))
+        .or(() -> shown.map(ContainerProduct::despiteName))
+        .orElseGet(
+            () -> ContainerProduct.unknown(container.imageAt()).guessedUnless(possible.isEmpty()));
+  }
+
+  /**
+   * A proxy has a store's port and its password, and a backup job its data, so it takes three
+   * signs.
+   */
+  private boolean isShown(Technology technology) {
+    String image = ProductFromNames.imageName(container.image());
+    boolean isImageOf = ProductFromNames.denotes(image, technology);
+    if (isImageOf
+        && ProductFromNames.isNamedAfter(ProductFromNames.words(image).get(0), technology)) {
+      return true;
+    }
+    return !ProductFromNames.isClient(image)
+        && Stream.of(
+                    isImageOf,
+                    !Collections.disjoint(technology.fingerprints().ports(), container.ports()),
+                    hasVariable(
+                        technology, (variable, match) -> match.side() == ConnectionSide.SERVER),
+                    hasVariable(technology, this::isServerOnly),
+                    dataFolders(container, technology).findAny().isPresent(),
+                    dataFolders(container, technology)
+                        .anyMatch(it -> ProductFromNames.isNamedAfter(it, technology)))
+                .filter(it -> it)
+                .count()
+            >= 3;
+  }
+
+  private boolean hasVariable(
+      Technology technology, BiPredicate<RawSetting, FingerprintMatch> test) {
+    return container.variables().stream()
+        .anyMatch(
+            variable ->
+                catalog.byEnvironmentVariable(variable.key()).stream()
+                    .anyMatch(it -> it.technology().equals(technology) && test.test(variable, it)));
+  }
+
+  static Stream<String> dataFolders(ContainerProductHints container, Technology technology) {
+    return container.mounts().stream().filter(it -> mayHoldData(it, technology));
+  }
+
+  private String nameFor(Technology technology) {
+    return givenName.orElse(technology.id());
+  }
+
+  private boolean isNamedLikeClient() {
+    return givenName.filter(ProductFromNames::isClient).isPresent();
   }
 
   /** What an image of that technology runs with the container's command. */
@@ -138,7 +211,7 @@ public final class ProductResolver {
   }
 
   private Optional<ContainerProduct> byVariable() {
-    if (container.isOwnCode() || ProductFromNames.isClient(container.name())) {
+    if (container.isOwnCode() || isNamedLikeClient()) {
       return Optional.empty();
     }
     for (RawSetting variable : container.variables()) {
@@ -147,7 +220,7 @@ public final class ProductResolver {
 
         boolean hasFittingName =
             isNamedLikeStore()
-                || (ProductFromNames.isNamedAfter(container.name(), technology)
+                || (ProductFromNames.isNamedAfter(nameFor(technology), technology)
                     && (isServerOnly(variable, match) || isMoreThanNamesake(technology)));
         // Only stores and log servers are recognized by their variables. A variable that only
         // servers get needs one more sign. Any other needs a fitting name, and no sign of a client.
@@ -187,7 +260,7 @@ public final class ProductResolver {
   }
 
   private boolean isNamedLikeStore() {
-    return ProductFromNames.words(container.name()).stream().anyMatch(STORE_WORDS::contains);
+    return ProductFromNames.words(givenName.orElse("db")).stream().anyMatch(STORE_WORDS::contains);
   }
 
   /** Whether it has the address of such a server, and so is given the variable to log in. */
@@ -231,12 +304,12 @@ public final class ProductResolver {
   private boolean agrees(Technology technology, String imageName) {
     // A workload that is called like its image adds no sign: "billing-kafka" may be a client.
     boolean repeatsImage =
-        container.name().contains(imageName)
+        nameFor(technology).contains(imageName)
             && ProductFromNames.words(imageName).size() > 1
             && technology.type().keepsState();
     // It still counts if the image's name begins with the technology, as "kafka-custom" does.
     boolean isNameAgreeing =
-        ProductFromNames.isNamedAfter(container.name(), technology)
+        ProductFromNames.isNamedAfter(nameFor(technology), technology)
             && !(repeatsImage
                 && !ProductFromNames.isNamedAfter(
                     ProductFromNames.words(imageName).get(0), technology));
@@ -244,7 +317,7 @@ public final class ProductResolver {
         technology.fingerprints().ports().stream()
             .anyMatch(number -> isDistinctive(number) && container.ports().contains(number));
     // A container that has the address of such a server is its client, whatever its name.
-    return !ProductFromNames.isClient(container.name())
+    return !isNamedLikeClient()
         && (hasDistinctivePort
             || (isNameAgreeing && !hasAddressOf(technology) && isMoreThanNamesake(technology)));
   }
@@ -257,10 +330,10 @@ public final class ProductResolver {
     // Only the name of a store needs confirmation. A name denotes the store if that is its last
     // noun, as in "orders-postgres".
     return !technology.type().keepsState()
-        || ProductFromNames.denotes(container.name(), technology)
+        || ProductFromNames.denotes(nameFor(technology), technology)
         || ProductFromNames.denotes(ProductFromNames.imageName(container.image()), technology)
         || !Collections.disjoint(technology.fingerprints().ports(), container.ports())
-        || container.mounts().stream().anyMatch(folder -> mayHoldData(folder, technology))
+        || dataFolders(container, technology).findAny().isPresent()
         || hasSettingOf(technology);
   }
 
@@ -281,7 +354,7 @@ public final class ProductResolver {
   }
 
   private Optional<ContainerProduct> byPortAndName() {
-    if (container.isOwnCode() || ProductFromNames.isClient(container.name())) {
+    if (container.isOwnCode() || isNamedLikeClient()) {
       return Optional.empty();
     }
     return container.ports().stream()
@@ -295,9 +368,10 @@ public final class ProductResolver {
     List<Technology> candidates =
         stores().filter(store -> store.fingerprints().ports().contains(port)).toList();
     return candidates.stream()
-        .filter(store -> ProductFromNames.isNamedAfter(container.name(), store))
+        .filter(store -> ProductFromNames.isNamedAfter(givenName.orElse(""), store))
         .findFirst()
-        .or(() -> isNamedLikeStore() ? officialAmong(candidates) : Optional.empty());
+        .or(() -> isNamedLikeStore() ? officialAmong(candidates) : Optional.empty())
+        .or(() -> candidates.stream().filter(it -> givenName.isEmpty()).findFirst());
   }
 
   private Stream<Technology> stores() {

@@ -56,13 +56,19 @@ final class ComposeSentinelsTest {
             environment: {REDIS_MASTER_HOST: primary}
         """;
 
-    assertThat(detect(compose)).containsExactly("3 primary sentinels=1");
+    assertThat(detect(compose))
+        .containsExactly(
+            "3 primary sentinels=1",
+            "2 primary voters-product-guessed=true",
+            "3 redis-sentinel voters-product-guessed=true");
     String server = compose.replace("sh /start.sh", "redis-server /redis.conf");
     assertThat(detect(server)).isEmpty();
     assertThat(Detections.in(new ServerSettingsDetector(), server))
         .containsExactly(
             "5 redis-sentinel unread-configuration=redis.conf is not in the repository");
-    assertThat(detect(compose.replace("redis-sentinel:", "replica:"))).isEmpty();
+    assertThat(detect(compose.replace("redis-sentinel:", "replica:")))
+        .containsExactly(
+            "2 primary voters-product-guessed=true", "3 replica voters-product-guessed=true");
   }
 
   @Test

@@ -143,7 +143,10 @@ final class ComposeComponentsTest {
                     environment:
                       - MYSQL_ROOT_PASSWORD=${SECRET}
                 """))
-        .containsExactly("2 catalogue-db -", "5 catalogue-db database mysql (inferred)");
+        .containsExactly(
+            "2 catalogue-db product-guessed=true",
+            "2 catalogue-db -",
+            "5 catalogue-db database mysql (inferred)");
   }
 
   @Test

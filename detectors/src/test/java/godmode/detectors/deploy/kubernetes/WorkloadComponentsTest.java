@@ -180,6 +180,7 @@ class WorkloadComponentsTest {
                           env: [{name: MYSQL_ROOT_PASSWORD, value: x}]
                 """))
         .containsExactly(
+            "a.yaml:3 AttributeSeen[component=catalogue-db, said=product-guessed=true STATED]",
             "a.yaml:3 ComponentSeen[name=catalogue-db, type=.empty, technology=.empty,"
                 + " presence=DEPLOYED]",
             "a.yaml:12 ComponentSeen[name=catalogue-db, type=DATABASE, technology=mysql,"
@@ -252,11 +253,13 @@ class WorkloadComponentsTest {
                           ports: [{containerPort: 8080}]
                 """))
         .containsExactly(
+            "a.yaml:3 AttributeSeen[component=user-db, said=product-guessed=true STATED]",
             "a.yaml:3 ComponentSeen[name=user-db, type=.empty, technology=.empty,"
                 + " presence=DEPLOYED]",
             "a.yaml:11 ComponentSeen[name=user-db, type=DATABASE, technology=mongodb,"
                 + " presence=DEPLOYED] (inferred)",
             "a.yaml:5 AttributeSeen[component=user-db, said=members=1 STATED]",
+            "a.yaml:16 AttributeSeen[component=user, said=product-guessed=true STATED]",
             "a.yaml:16 ComponentSeen[name=user, type=.empty, technology=.empty, presence=DEPLOYED]",
             "a.yaml:18 AttributeSeen[component=user, said=members=1 STATED]",
             "a.yaml:29 ComponentSeen[name=shop-db, type=.empty, technology=.empty,"
