@@ -17,10 +17,12 @@ import java.util.stream.Collectors;
  */
 public record Mention(List<Word> words, int line, boolean isInComment) {
   /** A backslash continues the line in a POSIX shell, and a backtick does so in PowerShell. */
-  private static final Pattern LINE_END = Pattern.compile("(?<!\\\\)(?<!\\h`)\\n");
+  private static final Pattern LINE_END =
+      Pattern.compile("(?<!\\\\)(?<!\\h`)\\n(?!(?<=`\\n)\\h*+--?\\w)");
 
   /** Matches a placeholder such as {@code <name>}, and a backslash as in a path of Windows. */
-  private static final Pattern NO_SYNTAX = Pattern.compile("<(?! )[\\w .-]*+>|\\\\(?![\\s\"'])");
+  private static final Pattern NO_SYNTAX =
+      Pattern.compile("<(?![\\s(<])[^<>|;\\n\"'$]*+(?<! )>|\\\\(?![\\s\"'])");
 
   private static final String MASKED = "<>\\ ";
   private static final String MASKS = "\uE010\uE011\uE012\uE013";

@@ -75,7 +75,7 @@ public final class TextVariables {
     return Pattern.compile(
             "(?<![\\w${.-])"
                 + Pattern.quote(name)
-                + "(?::\\h++|=\\h?|\\h*+[:?]?=\\h*+)[\"']?([^\\s\"'`]*)")
+                + "(?::\\h++|=\\h?|\\h*+[:?]?=\\h*+)[\"']?([^\\s\"'`)]*)")
         .matcher(text)
         .results()
         .map(it -> it.group(1))

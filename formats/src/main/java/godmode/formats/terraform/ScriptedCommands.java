@@ -161,8 +161,11 @@ final class ScriptedCommands {
     boolean isMakefile = file.name().matches("(?i)(gnu)?makefile.*|.*\\.(mk|make)|justfile");
     String directory = startDirectory;
     int line = 0;
-    // Jenkins changes the directory with dir('infra').
-    String script = withPlaceholders(text).replaceAll("\\bdir\\s?\\(", "cd ");
+    // Jenkins changes the directory with dir('infra'), and Make adds options with $(if a,b).
+    String script =
+        withPlaceholders(text)
+            .replaceAll("\\bdir\\s?\\(", "cd ")
+            .replaceAll("\\$\\(if ([^()\\n]*+)\\)", "$1");
     for (Mention call :
         Mention.in(
             file.path(), script, MATTERS.asPredicate().and(OTHER_PURPOSE.asPredicate().negate()))) {

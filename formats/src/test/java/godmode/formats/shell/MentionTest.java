@@ -44,4 +44,11 @@ class MentionTest {
         .map(it -> it.at().line() + " " + it.text())
         .containsExactly("3 <your name>", "3 ${A}", "4 v-${B}.yaml", "4 a\\.b=c");
   }
+
+  @Test
+  void neither_a_placeholder_nor_a_continuation_of_powershell_ends_a_command() {
+    assertThat(calls("helm --set a=<your/key>`\n -f b <in >out").get(0).words())
+        .map(Word::text)
+        .containsExactly("--set", "a=<your/key>", "-f", "b");
+  }
 }
