@@ -13,6 +13,7 @@ import godmode.core.judgment.risk.SystemAnalysis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,7 @@ class AnsibleDeploymentsTest {
           cron: {name: a, job: pg_dump -p 5433 shop > /srv/a.sql} -> [possible main.yml:5]
           cron: {name: a, job: "pg_dump -p {{ port }} shop > /srv/a.sql"} -> [possible main.yml:5]
           cron: {name: a, special_time: daily, job: pg_dump -p 5432 shop > /srv/a.sql} -> [@daily SAME_HOST main.yml:5]
+          docker_container: {name: a, image: acme/pg-backup} -> [possible main.yml:5]
           import_role: {name: acme.borg} -> [possible main.yml:5]
           """)
   void a_scheduled_dump_is_a_backup(String task, String expected) throws IOException {
@@ -347,13 +349,13 @@ class AnsibleDeploymentsTest {
                 - service: name=mongod state=started
                 - copy: {dest: /etc/systemd/system/api@.service, content: "ExecStart=/bin/api\\nWantedBy=a"}
                 - copy: {dest: /etc/systemd/system/job.service, content: "ExecStart=/bin/job"}
-                - copy: {dest: /etc/supervisor/conf.d/a.conf, content: "[program:worker]"}
+                - copy: {dest: /etc/supervisor/conf.d/a.conf, content: "[program:{{ app }}-worker]"}
                 - copy: {dest: /srv/ecosystem.config.js, content: "module.exports = {apps: [{name: 'site'}]}"}
                 """)
                 .with("roles/shop/handlers/main.yml", "- service: name=lists state=restarted"));
 
     assertThat(counts(review.shownDesign()))
-        .containsExactlyInAnyOrder("mongodb=2", "api=2", "worker=2", "site=2");
+        .containsExactlyInAnyOrder("mongodb=2", "api=2", "shop-worker=2", "site=2");
     assertThat(review.topology().unread())
         .filteredOn(it -> !it.isDetail())
         .map(it -> it.at().toString().replace("roles/shop/", ""))
@@ -372,5 +374,56 @@ class AnsibleDeploymentsTest {
 
     assertThat(counts(shop.session().review().shownDesign())).containsExactly("redis=1");
     assertThat(counts(declared(shop).shownDesign())).containsExactly("redis=1", "staging-redis=1");
+  }
+
+  @Test
+  void services_of_one_name_stay_apart_by_stack_and_stage() throws IOException {
+    Shop shop =
+        shop(
+            "one\n[staging]\ntwo\n",
+            "- docker_stack: {name: '{{ item }}', compose: [{services: {db: {image: 'postgres:17'}, web: {image: 'acme/{{ item }}', environment: {DATABASE_URL: 'postgres://db/a'}}}}]}\n  loop: [wiki, chat]");
+
+    assertThat(declared(shop).topology().connections())
+        .map(it -> it.source() + ">" + it.target())
+        .containsOnly(
+            "wiki_web>wiki_db",
+            "chat_web>chat_db",
+            "staging-wiki_web>staging-wiki_db",
+            "staging-chat_web>staging-chat_db");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "emptyDir: {}|persistentVolumeClaim: {claimName: a}",
+        "persistentVolumeClaim: {claimName: a}|emptyDir: {}"
+      })
+  void a_volume_under_an_unknown_condition_is_not_called_temporary(String first, String second)
+      throws IOException {
+    Shop shop =
+        shop("localhost\n", "- k8s: {template: db.j2}")
+            .with(
+                "roles/shop/templates/db.j2",
+                """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: db}
+                spec:
+                  template:
+                    spec:
+                      containers: [{name: db, image: "postgres:17", volumeMounts: [{name: a, mountPath: /var/lib/postgresql/data}]}]
+                      volumes:
+                        - name: a
+                {%% if ansible_x %%}
+                          %s
+                {%% else %%}
+                          %s
+                {%% endif %%}
+                """
+                    .formatted(first, second));
+
+    assertThat(declared(shop).shownDesign().clusters().get(0).fact(Attributes.PERSISTENT).value())
+        .isNotEqualTo(Optional.of(false));
   }
 }

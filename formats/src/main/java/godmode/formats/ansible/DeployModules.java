@@ -51,7 +51,7 @@ final class DeployModules {
   /** Spares most commands from being parsed. */
   private static final Pattern MAY_DEPLOY =
       Pattern.compile(
-          "helm|kubectl|\\boc |compose|docker stack|terra(form|grunt)|tofu|cloudformation|sam deploy|ansible-playbook|\\.sh\\b");
+          "helm|kubectl|\\boc |compose| stack |terra(form|grunt)|tofu|cloudformation|sam deploy|ansible-playbook|\\.sh\\b");
 
   private static final Pattern STARTS_UNREAD =
       Pattern.compile(
@@ -371,8 +371,13 @@ final class DeployModules {
     } else if (isSwarm) {
       // One folder often holds several stacks.
       host.stacks.putIfAbsent(RepositoryPath.folder(paths.get(0)), List.of());
-      host.stacks.put("/" + options.arguments().get(options.arguments().size() - 1).text(), paths);
-      host.swarmFiles.addAll(paths);
+      String stack =
+          options.arguments().stream()
+              .reduce((earlier, later) -> later)
+              .map(PlaybookCall::text)
+              .orElse(Unknown.TEXT);
+      host.stacks.put("/" + (Values.isKnown(stack) ? stack : paths.get(0)), paths);
+      host.swarmStacksByFile.put(paths.get(0), stack);
     } else {
       host.stacks.put(RepositoryPath.folder(paths.get(0)), paths);
     }
@@ -383,7 +388,8 @@ final class DeployModules {
                 .anyMatch(
                     it ->
                         it.path().startsWith(Host.resolve("", folder))
-                            || it.origin().unit().equals(task.origin().unit()))
+                            || (!Values.isKnown(it.path() + folder)
+                                && it.origin().unit().equals(task.origin().unit())))
             : host.file(paths.get(0)).filter(HostFile::isWhole).isPresent();
     if (!isCopied && isLocal) {
       delegate(command);

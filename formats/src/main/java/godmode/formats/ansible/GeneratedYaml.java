@@ -99,14 +99,18 @@ final class GeneratedYaml {
     return new Rendered(
         yaml.lines().stream()
             .map(
-                line -> {
-                  Matcher parts = WITH_VALUE.matcher(line.text());
-                  return line.isCertain() || !parts.matches()
-                      ? line
-                      : new Rendered.Line(
-                          parts.group(1) + Unknown.TEXT, line.at(), /* isCertain= */ false);
-                })
+                it ->
+                    it.isCertain()
+                        ? it
+                        : new Rendered.Line(doubted(it.text()), it.at(), /* isCertain= */ false))
             .toList());
+  }
+
+  private static String doubted(String line) {
+    // This key alone says that a volume is temporary, whatever its value.
+    String text = line.replace(" emptyDir:", " " + Unknown.TEXT + ":");
+    Matcher parts = WITH_VALUE.matcher(text);
+    return parts.matches() ? parts.group(1) + Unknown.TEXT : text;
   }
 
   static Word word(String text, SourceLocation at) {

@@ -6,6 +6,7 @@ import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.FileTypes;
 import godmode.formats.RepositoryPath;
 import godmode.formats.jinja.Values;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class Host {
   private final String name;
   private final SourceLocation at;
   private final Optional<Environment> stage;
-  final Set<String> swarmFiles = new HashSet<>();
+  final Map<String, String> swarmStacksByFile = new HashMap<>();
   final Set<String> folders = new HashSet<>();
   final Set<Item> items = new LinkedHashSet<>();
   final TreeMap<String, HostFile> files = new TreeMap<>();
@@ -66,8 +67,8 @@ public final class Host {
     return stage;
   }
 
-  public boolean isSwarmStack(HostFile file) {
-    return swarmFiles.contains(file.path());
+  public Optional<String> swarmStackOf(HostFile file) {
+    return Optional.ofNullable(swarmStacksByFile.get(file.path()));
   }
 
   /** Where the inventory lists it. */

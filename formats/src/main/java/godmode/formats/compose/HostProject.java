@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,6 +45,24 @@ public record HostProject(ComposeProject project, Host host) {
         .map(HostProject::project)
         .reduce((first, next) -> next.then(first))
         .orElseThrow();
+  }
+
+  /** The same with other names for its services. */
+  public HostProject renamed(UnaryOperator<String> names) {
+    return new HostProject(
+        project.with(
+            project.name(),
+            project.services().stream()
+                .map(
+                    it ->
+                        new ComposeService(
+                            names.apply(it.name()),
+                            it.place(),
+                            it.tree(),
+                            it.activeProfiles(),
+                            it.folders()))
+                .toList()),
+        host);
   }
 
   /** Shows the files of a host as a repository, and maps the result back to the real one. */
@@ -137,7 +156,7 @@ public record HostProject(ComposeProject project, Host host) {
         }
       }
       return new ComposeProject(
-          read.name(),
+          host.swarmStackOf(parts.get(0)).orElse(read.name()),
           folder,
           environment.name(),
           sources,
@@ -150,7 +169,7 @@ public record HostProject(ComposeProject project, Host host) {
     }
 
     private ConfigNode forItsOrchestrator(ConfigNode service) {
-      return host.isSwarmStack(parts.get(0))
+      return host.swarmStackOf(parts.get(0)).isPresent()
           ? ComposeCommand.forSwarm(service, service.place())
           : service;
     }

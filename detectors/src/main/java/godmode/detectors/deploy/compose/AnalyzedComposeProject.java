@@ -336,7 +336,11 @@ final class AnalyzedComposeProject {
 
   /** The one container that a host name stands for here. */
   Optional<Container> named(String host) {
-    Container service = containers.get(host);
+    Container service =
+        containers.get(
+            hosts
+                .flatMap(it -> it.namesOf(host).filter(containers::containsKey).findFirst())
+                .orElse(host));
     if (service != null) {
       return Optional.of(service);
     }

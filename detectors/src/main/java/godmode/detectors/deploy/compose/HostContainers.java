@@ -43,18 +43,48 @@ public record HostContainers(AnsibleRun run, List<HostProject> copies) {
   }
 
   private static Stream<HostContainers> of(AnsibleRun run) {
+    List<HostProject> projects =
+        run.hosts().stream().flatMap(it -> HostProject.on(it, run.environment()).stream()).toList();
     Map<List<?>, List<HostProject>> alike =
-        run.hosts().stream()
-            .flatMap(it -> HostProject.on(it, run.environment()).stream())
+        projects.stream()
+            .map(it -> it.renamed(name -> run.nameOn(it.host(), nameAmong(projects, it, name))))
             .collect(
                 Collectors.groupingBy(
-                    it -> List.of(it.project().files(), it.project().folder()),
+                    it ->
+                        List.of(
+                            it.project().files(),
+                            it.project().folder(),
+                            it.project().name(),
+                            it.host().stage()),
                     LinkedHashMap::new,
                     Collectors.toList()));
     // The projects are read in any case, which marks their templates as read.
     return alike.values().stream()
         .filter(it -> run.isDefined())
         .map(it -> new HostContainers(run, it));
+  }
+
+  /** Several projects on one host often have a service of the same name, such as {@code db}. */
+  private static String nameAmong(List<HostProject> all, HostProject own, String service) {
+    String project = own.project().name();
+    boolean isShared =
+        all.stream()
+            .anyMatch(
+                it ->
+                    it.host().equals(own.host())
+                        && !it.project().name().equals(project)
+                        && it.project().service(service).isPresent());
+    // Compose removes the dollar sign from the name of a project.
+    return isShared && !project.contains(Unknown.TEXT.substring(1))
+        ? project + "_" + service
+        : service;
+  }
+
+  /** The names under which a service of the Compose file may be listed. */
+  Stream<String> namesOf(String service) {
+    HostProject first = copies.get(0);
+    return Stream.of(service, first.project().name() + "_" + service)
+        .map(it -> run.nameOn(first.host(), it));
   }
 
   /** The project with the services of all hosts. */

@@ -36,7 +36,7 @@ final class HostServices {
   private static final Pattern OF_MACHINE =
       Pattern.compile(
           "(?i)sshd?|crond?|cronie|ntp(d|sec)?|chronyd?|ufw|firewalld|(nf|ip6?)tables|netfilter.*|fail2ban|r?syslog.*|auditd|apparmor|systemd-.*|network.*|wg-quick|unattended-upgrades"
-              + "|docker|containerd|podman|supervisord?|pm2.*|monit|munin-node|promtail|telegraf|(file|metric)beat|.*exporter.*|.*\\.(timer|mount|path|target)");
+              + "|docker|containerd|podman|supervisord?|pm2.*|monit|munin-node|netdata|cadvisor|promtail|telegraf|(file|metric)beat|.*exporter.*|.*\\.(timer|mount|path|target)");
 
   private HostServices() {}
 
@@ -44,9 +44,9 @@ final class HostServices {
     Map<String, List<SupervisedProgram>> byName = new TreeMap<>();
     for (Host host : run.hosts()) {
       for (SupervisedProgram program : SupervisedProgram.on(host)) {
-        if (Values.isKnown(program.name()) && !isExplained(program.name(), host, stores)) {
+        if (program.label().isPresent() && !isExplained(program.label().get(), host, stores)) {
           byName
-              .computeIfAbsent(run.nameOn(host, program.name()), it -> new ArrayList<>())
+              .computeIfAbsent(run.nameOn(host, program.label().get()), it -> new ArrayList<>())
               .add(program);
         }
       }
@@ -117,7 +117,7 @@ final class HostServices {
                       + name.replace(Unknown.TEXT, "…")
                       + " is not modelled; if it keeps data, declare it in the design record",
                   /* isDetail= */ name.matches(
-                      "nginx|apache2|httpd|caddy|haproxy|php.*fpm|postfix|exim4?")));
+                      "nginx|apache2|httpd|caddy|haproxy|php.*fpm|postfix|exim4?|opendkim|postgrey")));
         }
       }
     }
@@ -128,7 +128,8 @@ final class HostServices {
                 problems.add(
                     new ReadProblem(
                         it.line().at(),
-                        "the name of this service is unknown; set its variables with -e in the deployment's command")));
+                        "the name of this service is unknown; set its variables with -e in the deployment's command",
+                        /* isDetail= */ it.label().isPresent())));
     return problems.stream();
   }
 

@@ -3,7 +3,10 @@ package godmode.detectors.deploy.hosts;
 import godmode.formats.ansible.Host;
 import godmode.formats.ansible.HostFile;
 import godmode.formats.jinja.Rendered;
+import godmode.formats.jinja.Unknown;
+import godmode.formats.jinja.Values;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,6 +41,13 @@ record SupervisedProgram(String name, Host host, HostFile file, Rendered.Line li
   /** The name of a unit without its type and instance. */
   static String stem(String unit) {
     return unit.replaceFirst("@.*|\\.(service|socket)$", "");
+  }
+
+  /** Its name, in which that of its role stands in for an unknown part; empty without a role. */
+  Optional<String> label() {
+    String role = file.origin().role();
+    return Optional.of(role.isEmpty() ? name : name.replace(Unknown.TEXT, role))
+        .filter(Values::isKnown);
   }
 
   boolean isCertain() {

@@ -139,6 +139,9 @@ public final class HostBackupDetector implements Detector {
             .filter(it -> mayShare(it, target))
             .flatMap(HostBackupDetector::tools)
             .forEach(backups::add);
+        if (!target.isContainer()) {
+          containers(repository, run).forEach(backups::add);
+        }
         boolean isMade = backups.stream().anyMatch(Backup::isMade);
         backups.stream()
             .distinct()
@@ -187,6 +190,17 @@ public final class HostBackupDetector implements Detector {
           .forEach(targets::add);
     }
     return targets;
+  }
+
+  /**
+   * The address of a host is not followed, so a container for backups may save any of its servers.
+   */
+  private static Stream<Backup> containers(ParsedRepository repository, AnsibleRun run) {
+    return HostContainers.of(repository).stream()
+        .filter(it -> it.run().equals(run))
+        .flatMap(it -> it.project().services().stream())
+        .filter(it -> NAMED.matcher(it.name() + " " + it.tree().text("image").orElse("")).find())
+        .map(it -> Backup.possible("the container " + it.name(), it.place()));
   }
 
   /** The unknown hosts of two groups may be the same. */
