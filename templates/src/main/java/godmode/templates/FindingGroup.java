@@ -1,5 +1,6 @@
 package godmode.templates;
 
+import godmode.core.analysis.remedy.Fix;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.review.Finding;
 import java.util.List;
@@ -49,13 +50,8 @@ public record FindingGroup(List<Finding> findings) {
     return findings.size() == 1;
   }
 
-  /** Whether the remedies differ only in the name of the subject and in what is quoted. */
-  public boolean hasOneFix() {
-    return findings.stream().map(FindingGroup::fixWithoutNames).distinct().count() == 1;
-  }
+  /** Whether the fixes set the same values, and take as many steps on a running system. */
+public boolean hasOneFix() { return findings.stream().map(it -> shape(it.remedy())).distinct().count() == 1; }
 
-  private static String fixWithoutNames(Finding finding) {
-    // Empties quoted names such as 'orders'; NUL stands for the subject, as no text contains it.
-    return finding.fix().replaceAll("'[^']*'", "''").replace(finding.subject(), "\u0000");
-  }
+private static List<?> shape(Fix fix) { return List.of(fix.applicability(), fix.steps().size(), fix.changes().stream().map(it -> List.of(it.attribute(), it.value())).toList()); }
 }

@@ -183,10 +183,10 @@ public final class MarkdownReport implements ReportWriter {
         List<String> steps = entry.row().steps();
         for (int i = 0; i < steps.size(); i++) {
           line("  " + (i + 1) + ". " + markdown(steps.get(i)));
-        }
+        } int start = out.length(); writeFindings(entry.findings()); out.replace(start, out.length(), out.substring(start).replaceAll("\n(?=.)", "\n  "));
       }
       if (entries.size() > DETAILS_MAX) {
-        line("- and " + (entries.size() - DETAILS_MAX) + " more");
+        line("- and " + (entries.size() - DETAILS_MAX) + " more"); writeFindings(entries.stream().skip(DETAILS_MAX).flatMap(it -> it.findings().stream()).toList());
       }
       String why = section.whyNoneBlocks().map(it -> " " + markdown(it)).orElse("");
       section
@@ -214,8 +214,10 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
-    private void writeRisks() {
-      List<RiskRow> shown = risks.shown(risks.areNew() && request.explained());
+    private boolean showsAllRisks() { return risks.areNew() && request.explained(); }
+
+private void writeRisks() {
+      List<RiskRow> shown = risks.shown(showsAllRisks());
       if (shown.isEmpty()) {
         return;
       }
@@ -223,7 +225,7 @@ public final class MarkdownReport implements ReportWriter {
       line(
           "**"
               + markdown(risks.title())
-              + (risks.findings(/* complete= */ false).isEmpty()
+              + (risks.findings(showsAllRisks()).isEmpty()
                   ? "** (they block nothing)"
                   : "** (only findings can block)"));
       line("");
@@ -251,7 +253,7 @@ public final class MarkdownReport implements ReportWriter {
     }
 
     private void writeOtherRisks() {
-      List<RiskRow> shown = risks.shown(/* complete= */ false);
+      List<RiskRow> shown = risks.shown(showsAllRisks());
       List<RiskRow> others =
           risks.rows().stream().filter(it -> !shown.contains(it) && !it.isCovered()).toList();
       writeCollapsedTable(
@@ -381,7 +383,7 @@ public final class MarkdownReport implements ReportWriter {
       List<Finding> otherFindings =
           newFindings.stream()
               .filter(Set.copyOf(changes.otherFindings())::contains)
-              .filter(Predicate.not(Set.copyOf(risks.findings(/* complete= */ false))::contains))
+              .filter(Predicate.not(Set.copyOf(risks.findings(showsAllRisks()))::contains))
               .toList();
       writeFindings(otherFindings);
     }

@@ -1,5 +1,6 @@
 package godmode.templates.failures;
 
+import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.judgment.change.Consequence;
 import godmode.core.judgment.change.Consequence.Kind;
@@ -15,9 +16,10 @@ import java.util.stream.Collectors;
  *
  * @param row its worst consequence
  * @param details its other consequences, and then its fix
+ * @param findings the findings with its cause that are printed in full below it
  */
-public record ChangeEntry(Consequence row, List<String> details) {
-  static ChangeEntry of(Problem problem, List<Finding> printedFindings) {
+public record ChangeEntry(Consequence row, List<String> details, List<Finding> findings) {
+  static ChangeEntry of(Problem problem) {
     List<String> details = new ArrayList<>();
     for (Consequence other : problem.consequences().subList(1, problem.consequences().size())) {
       details.add(
@@ -25,17 +27,24 @@ public record ChangeEntry(Consequence row, List<String> details) {
               + text(other)
               + other.finding().map(ChangeEntry::tag).orElse(""));
     }
-    problem.findings().forEach(it -> details.add("Fix: " + RiskRow.advice(it.remedy()) + tag(it)));
-    if (problem.findings().isEmpty() && !problem.worst().isAccepted()) {
-      problem.risks().stream()
-          .map(it -> "Fix: " + RiskRow.of(it, /* where= */ "", printedFindings).advice())
+    Consequence worst = problem.worst();
+List<Finding> findings = new ArrayList<>();
+for (Finding finding : problem.findings()) {
+// A finding may fail the check, so only an entry that is a finding itself can stand for it.
+if (worst.finding().isPresent() && worst.environments().containsAll(finding.environments())) { details.add(advice(finding.remedy()) + tag(finding)); } else { findings.add(finding); } }
+    boolean isOfStore = worst.kind() == Kind.WORSE_FOR_STORE; if (!worst.isAccepted() && (!isOfStore || problem.findings().isEmpty())) { problem.risks().stream().filter(it -> !it.components().stream().allMatch(problem::hasFindingIn))
+          .map(it -> advice(it.fix()))
           .distinct()
           // The fix of the greatest risk of a store undoes the change, and so its other risks, too.
-          .limit(problem.worst().kind() == Kind.WORSE_FOR_STORE ? 1 : Long.MAX_VALUE)
+          .limit(isOfStore ? 1 : Long.MAX_VALUE)
           .forEach(details::add);
     }
-    return new ChangeEntry(problem.worst(), details);
-  }
+    return new ChangeEntry(worst, details, findings); }
+
+private static String advice(Fix fix) { return "Fix: " + fix.action() + (fix.steps().isEmpty() ? "" : " A running system needs the steps in --explain."); }
+
+/** Whether a report must show it, however many entries there are. */
+public boolean hasFinding() { return row.finding().isPresent() || !findings.isEmpty(); }
 
   public String label() {
     Optional<String> severity = row.finding().map(it -> it.severity().word());
@@ -69,7 +78,7 @@ public record ChangeEntry(Consequence row, List<String> details) {
 
   /** The environments in brackets after a space, unless it is only the default one. */
   static String where(List<Environment> environments) {
-    return environments.equals(List.of(Environment.DEFAULT))
+    return environments.stream().allMatch(Environment.DEFAULT::equals)
         ? ""
         : environments.stream()
             .map(Environment::name)

@@ -1,5 +1,6 @@
 package godmode.templates.failures;
 
+import java.util.Optional;
 import godmode.core.judgment.change.ChangeTable;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.report.ReviewSection;
@@ -16,9 +17,9 @@ import java.util.function.Supplier;
  *
  * @param title the heading of their section
  * @param areNew whether they are the risks that the change since that revision adds
- * @param told the rows whose cause has an entry elsewhere in the report
+ * @param all also those whose cause has an entry about the change, and so no row
  */
-public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew, List<RiskRow> told) {
+public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew, List<Risk> all) {
   /** For a report that is not about risks. */
   public static final ReportedRisks NONE =
       new ReportedRisks("", List.of(), /* areNew= */ false, List.of());
@@ -33,26 +34,13 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew, Li
    */
   public static ReportedRisks of(
       Review review, ReportRequest request, Supplier<ShownSystem> system) {
-    if (request.changes().isPresent()) {
-      ChangeTable table = ChangeTable.of(review, request);
-      List<Finding> printed = RiskRow.printedFindings(review, request);
-      List<RiskRow> rows =
-          table.risks().stream()
-              .map(it -> RiskRow.of(it.value(), ChangeEntry.where(it.environments()), printed))
-              .toList();
-      List<RiskRow> told =
-          rows.stream().filter(it -> it.isCovered() || table.tells(it.risk())).toList();
-      return new ReportedRisks("New risks", rows, /* areNew= */ true, told).withoutFindings();
-    }
-    ShownSystem shown = system.get();
-    return new ReportedRisks(
-        shown.titled("Fix first"),
-        shown.risks(
-            request.isWhole() || request.asksFor(ReviewSection.VALIDATE)
-                ? RiskRow.printedFindings(review, request)
-                : List.of()),
-        /* areNew= */ false,
-        List.of());
+    ChangeReport changes = new ChangeReport(review, request);
+List<Finding> printed = request.isWhole() || request.asksFor(ReviewSection.VALIDATE) ? changes.otherFindings() : List.of();
+boolean areNew = request.changes().isPresent();
+Optional<ShownSystem> shown = areNew ? Optional.empty() : Optional.of(system.get());
+List<Risk> all = shown.map(it -> it.analysis().risks()).orElseGet(changes::newRisks);
+String title = shown.map(it -> it.titled("Fix first")).orElse("New risks");
+return new ReportedRisks(title, changes.rowsOf(all, printed), areNew, all);
   }
 
   /** Returns the greatest risks without unlikely outages, or all if the report is complete. */
@@ -61,14 +49,16 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew, Li
         ? rows
         : rows.stream()
             .filter(
-                row -> row.risk().damage() != Risk.Damage.UNLIKELY_OUTAGE && !told.contains(row))
+                row -> row.risk().damage() != Risk.Damage.UNLIKELY_OUTAGE )
+// A report on a change lists its findings first, so these need no rank.
+.filter(row -> !(areNew && row.isCovered()))
             .limit(SHOWN_MAX)
             .toList();
   }
 
   /** What follows "no findings": {@code , but 2 risks of data loss}. Empty if there is none. */
   public String caveat() {
-    long count = rows.stream().filter(RiskRow::losesData).count();
+    long count = all.stream().filter(ReportedRisks::losesData).count();
     return count == 0
         ? ""
         : ", but " + ValueFormat.count(count, areNew ? "new risk" : "risk") + " of data loss";
@@ -84,6 +74,8 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew, Li
         title,
         rows.stream().map(RiskRow::withoutFindings).toList(),
         areNew,
-        told.stream().map(RiskRow::withoutFindings).toList());
+        all);
   }
+
+private static boolean losesData(Risk risk) { return switch (risk.damage()) { case ALL_DATA, NO_RESTORE, RECENT_DATA, LOST_MESSAGES -> true; default -> false; }; }
 }

@@ -17,15 +17,9 @@ import java.util.Optional;
  * @param findings the findings of the same report that have its cause
  */
 public record RiskRow(Risk risk, String where, List<Finding> findings) {
-  /** The findings that a report prints with their fixes. */
-  static List<Finding> printedFindings(Review review, ReportRequest request) {
-    return request.isFailuresOnly() ? List.of() : request.gate().newFindings(review.findings());
-  }
+  
 
-  /** The row of a risk in a report that prints these findings. */
-  public static RiskRow of(Risk risk, String where, List<Finding> printedFindings) {
-    return new RiskRow(risk, where, printedFindings.stream().filter(risk::tells).toList());
-  }
+  
 
   /** Whether each of its components has a finding, so that the findings have its whole fix. */
   public boolean isCovered() {
@@ -58,21 +52,9 @@ public record RiskRow(Risk risk, String where, List<Finding> findings) {
     return fix.action() + (fix.steps().isEmpty() ? "" : "†");
   }
 
-  /** Its fix, for an entry about the change that causes it. */
-  String advice() {
-    return isCovered() ? "See the finding " + findings.get(0).rule() + "." : advice(risk.fix());
-  }
+  
 
-  static String advice(Fix fix) {
-    return fix.action()
-        + (fix.steps().isEmpty() ? "" : " A running system needs the steps in --explain.");
-  }
 
-  /** Whether acknowledged data or messages are at stake. */
-  public boolean losesData() {
-    return switch (risk.damage()) {
-      case ALL_DATA, NO_RESTORE, RECENT_DATA, LOST_MESSAGES -> true;
-      default -> false;
-    };
-  }
+
+  
 }

@@ -24,12 +24,7 @@ public record ShownSystem(SystemAnalysis analysis, boolean isOnly) {
         SystemAnalysis.of(review.shownDesign(), review), review.designs().size() == 1);
   }
 
-  /** All its risks, the greatest first, for a report that prints these findings. */
-  public List<RiskRow> risks(List<Finding> printedFindings) {
-    return analysis.risks().stream()
-        .map(risk -> RiskRow.of(risk, /* where= */ "", printedFindings))
-        .toList();
-  }
+  
 
   /** Its message paths, the most important first. */
   public List<DeliveryRow> deliveries() {

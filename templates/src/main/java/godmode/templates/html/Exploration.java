@@ -1,5 +1,7 @@
 package godmode.templates.html;
 
+import godmode.templates.failures.ChangeReport;
+import godmode.core.judgment.review.Finding;
 import godmode.core.analysis.failure.Fault;
 import godmode.core.analysis.failure.FaultWords;
 import godmode.core.assembly.evidence.Environment;
@@ -117,20 +119,17 @@ public record Exploration(
       Review review,
       List<SystemAnalysis> allDeployments,
       NodeKeys keys,
-      List<FindingCard> findings,
-      ReportRequest request) {
+      List<FindingCard> findings, ChangeReport changes, ReportRequest request) {
     List<SystemAnalysis> explored = explorable(allDeployments);
     CitedLines citedLines = new CitedLines(request.sources());
     List<RiskList> risks = new ArrayList<>();
-    ChangeTable changes = ChangeTable.of(review, request);
-    List<List<Risk>> shownRisks =
-        allDeployments.stream().map(it -> shownRisks(it, changes, request)).toList();
+    List<Finding> printed = findings.stream().flatMap(it -> it.group().findings().stream()).toList(); List<List<RiskRow>> shownRisks = allDeployments.stream().map(it -> changes.rowsOf(shownRisks(it, request), printed)).toList();
     for (int i = 0; i < allDeployments.size(); i++) {
       List<RiskCard> cards = new ArrayList<>();
-      for (Risk risk : shownRisks.get(i)) {
+      for (RiskRow row : shownRisks.get(i)) {
         // Only an explorable deployment has boxes to which its risks can link.
-        Named node = i < explored.size() ? keys.component(risk.component()) : Named.text("");
-        cards.add(card(risk, node, i, findings, citedLines));
+        Named node = i < explored.size() ? keys.component(row.risk().component()) : Named.text("");
+        cards.add(card(row, node, i, findings, citedLines));
       }
       if (!cards.isEmpty()) {
         risks.add(riskList(cards, /* isFirst= */ i == 0, allDeployments.get(i).environment()));
@@ -204,9 +203,9 @@ public record Exploration(
         citedLines.all());
   }
 
-  /** With {@code --since}, only the new ones that no entry about the change tells. */
+  /** With {@code --since}, only the new ones. */
   private static List<Risk> shownRisks(
-      SystemAnalysis analysis, ChangeTable changes, ReportRequest request) {
+      SystemAnalysis analysis,  ReportRequest request) {
     if (request.changes().isEmpty()) {
       return analysis.risks();
     }
@@ -214,14 +213,14 @@ public record Exploration(
         .filter(it -> it.environment().equals(analysis.environment()))
         .flatMap(it -> it.newRisks().stream())
         .filter(Risk::isEstablished)
-        .filter(it -> request.explained() || !changes.tells(it))
+        
         .toList();
   }
 
   private static String title(
       Review review,
       List<SystemAnalysis> allDeployments,
-      List<Risk> mainRisks,
+      List<RiskRow> mainRisks,
       ReportRequest request) {
     String heading = request.changes().isPresent() ? "New risks" : "Fix first";
     if (allDeployments.size() < 2) {
@@ -252,18 +251,15 @@ public record Exploration(
   }
 
   private static RiskCard card(
-      Risk risk, Named node, int deployment, List<FindingCard> findings, CitedLines lines) {
-    List<FindingCard> own =
+      RiskRow row, Named node, int deployment, List<FindingCard> findings, CitedLines lines) {
+    Risk risk = row.risk(); List<FindingCard> own =
         findings.stream()
-            .filter(it -> it.group().findings().stream().anyMatch(risk::tells))
+            .filter(it -> it.group().findings().stream().anyMatch(row.findings()::contains))
             .toList();
     return new RiskCard(
         risk.kind().replace('-', ' '),
         risk.certain() ? "bad" : "warning",
-        RiskRow.of(
-            risk,
-            /* where= */ "",
-            own.stream().flatMap(it -> it.group().findings().stream()).toList()),
+        row,
         node,
         deployment,
         lines.cite(risk.evidence()),

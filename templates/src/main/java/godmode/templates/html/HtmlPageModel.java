@@ -97,7 +97,7 @@ public record HtmlPageModel(
     Map<String, ComponentCard> cards = new LinkedHashMap<>();
     ComponentCard.all(review, findings, keys).forEach(it -> cards.put(it.key(), it));
     diagram.further().forEach(it -> cards.put(it.key(), it));
-    return new HtmlPageModel(
+    ChangeReport changes = new ChangeReport(review, request); return new HtmlPageModel(
         review.system(),
         topology.classification().kind().toString(),
         topology.classification().because(),
@@ -110,7 +110,7 @@ public record HtmlPageModel(
         review.checklist().stream().filter(it -> items.contains(it.item())).toList(),
         topology.isEmpty() ? Optional.empty() : Optional.of(TopologyLayout.of(diagram)),
         diagram.arrows().stream().anyMatch(Diagram.Arrow::background),
-        Exploration.of(review, analyses, keys, findings, request),
+        Exploration.of(review, analyses, keys, findings, changes, request),
         cards,
         findings,
         shownFindings.stream().map(finding -> finding.severity().word()).distinct().toList(),
@@ -120,7 +120,7 @@ public record HtmlPageModel(
         review.modelChecks().stream().filter(it -> items.contains(it.item())).toList(),
         review.unchecked(),
         SummaryLines.established(review),
-        new ChangeReport(review, request),
+        changes,
         FailureTable.of(review.failures()),
         SummaryLines.hidden(review, request).orElse(""));
   }
@@ -187,4 +187,7 @@ public record HtmlPageModel(
   public List<ComponentCard> getComponents() {
     return List.copyOf(cards.values());
   }
+
+/** The cards that stand in an entry about the change, or for -1 in no entry at all. */
+public List<FindingCard> findingsOf(int entry) { return findings.stream().filter(it -> changes.entryOf(it.group().first()) == entry && !exploration.ranks(it)).toList(); }
 }

@@ -1,5 +1,6 @@
 package godmode.templates.text;
 
+import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.review.Finding;
 import godmode.templates.failures.ChangeEntry;
 import godmode.templates.failures.ChangeReport;
@@ -15,32 +16,30 @@ final class ChangesText {
 
   private ChangesText() {}
 
-  static void print(ChangeReport report, boolean isComplete, WrappingTextBuilder text) {
+  static void print(ChangeReport report, ReportRequest request, WrappingTextBuilder text) {
     Optional<String> title = report.title();
     if (title.isEmpty()) {
       return;
     }
     text.paragraph(text.ink()::strong, 0, title.get());
-    report.sections().forEach(it -> printSection(it, isComplete, text));
+    report.sections().forEach(it -> printSection(it, request, text));
     report.unread().forEach(line -> text.item("not checked:", INDENT, line));
     report.notes().forEach(note -> text.paragraph(0, note));
     text.blank();
   }
 
   private static void printSection(
-      ChangeReport.Section section, boolean isComplete, WrappingTextBuilder text) {
+      ChangeReport.Section section, ReportRequest request, WrappingTextBuilder text) {
     List<ChangeEntry> entries = section.entries();
-    long findingCount = entries.stream().filter(it -> it.row().finding().isPresent()).count();
-    long max = isComplete ? entries.size() : findingCount + REMARKS_MAX;
-    List<String> lastSteps = List.of();
-    for (ChangeEntry entry : entries.stream().limit(max).toList()) {
+    List<String> lastSteps = List.of(); int remarkCount = 0;
+for (ChangeEntry entry : entries) { if (!request.explained() && !entry.hasFinding() && ++remarkCount > REMARKS_MAX) { continue; }
       printEntry(entry, text);
       printSteps(entry.row().steps(), lastSteps, text);
-      lastSteps = entry.row().steps();
+      lastSteps = entry.row().steps(); FindingText.print(entry.findings(), request, text);
     }
-    if (entries.size() > max) {
+    if (remarkCount > REMARKS_MAX) {
       text.paragraph(
-          text.ink()::faint, 0, "and " + (entries.size() - max) + " more; see --explain");
+          text.ink()::faint, 0, "and " + (remarkCount - REMARKS_MAX) + " more; see --explain");
     }
     if (section.acceptance().isPresent()) {
       text.paragraph(text.ink()::faint, 0, "If this is intended, add this comment to the line:");

@@ -79,7 +79,7 @@ final class OverviewText {
       text.paragraph(0, "No store was found in the files of this deployment.");
     }
     if (risks.shown(request.explained()).isEmpty()
-        && risks.told().isEmpty()
+        && (!risks.areNew() || risks.all().isEmpty())
         && !overview.isMostlyUnread()) {
       text.separated()
           .paragraph(0, risks.areNew() ? "The change adds no risk." : overview.withoutRisks());

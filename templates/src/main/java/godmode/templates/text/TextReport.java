@@ -34,7 +34,7 @@ public final class TextReport implements ReportWriter {
   public void write(Review fullReview, ReportRequest request, Appendable out) throws IOException {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     ChangeReport changes = new ChangeReport(fullReview, request);
-    ChangesText.print(changes, request.explained(), text);
+    ChangesText.print(changes, request, text);
     // Known and hidden findings are only counted; those about changes were just printed.
     Review review = fullReview.withOnlyFindings(changes.otherFindings());
 

@@ -28,7 +28,7 @@ final class VerdictLine {
       Review review, ReportedRisks risks, ReportRequest request, WrappingTextBuilder text) {
     // Suggests --failures only if it has something to show that was not printed yet.
     List<String> failuresOption =
-        (review.failures().isEmpty() && risks.rows().isEmpty())
+        (review.failures().isEmpty() && risks.all().isEmpty())
                 || request.asksFor(ReviewSection.FAILURES)
             ? List.of()
             : List.of("--failures");

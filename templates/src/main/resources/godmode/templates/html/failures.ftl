@@ -1,5 +1,7 @@
+<#import "findings.ftl" as findings>
 <#macro place at><#if at.isPresent()> <code class="at">${at.get()}</code></#if></#macro>
-<#macro changes report>
+<#macro changes facts>
+<#local report = facts.changes>
 <#if report.title().isPresent()>
 <section id="changes" aria-labelledby="changes-title">
 <h2 id="changes-title">${report.title().get()}</h2>
@@ -7,6 +9,7 @@
 <p><span class="status ${c.mood}">${c.label}</span> ${c.text}<@place c.row.at/></p>
 <#list c.details><ul><#items as detail><li>${detail}</li></#items></ul></#list>
 <#list c.row.steps><ol><#items as step><li>${step}</li></#items></ol></#list>
+<#list facts.findingsOf(c?index) as f><@findings.finding f/></#list>
 </#list>
 <#list report.unread() as line>
 <p><span class="status none">not checked</span> ${line}</p>

@@ -49,7 +49,7 @@
 </#if>
 </section>
 <#if overview.isMostlyUnread()><@impact.notes "mostly-unread", "Most of the input could not be read", overview.unread/></#if>
-<@failures.changes facts.changes/>
+<@failures.changes facts/>
 <@impact.data overview/>
 <@impact.risks facts.exploration/>
 <@impact.notes "surprises", "Reaches further than it looks", overview.surprises/>

@@ -5,6 +5,7 @@ import godmode.core.facts.resource.FieldRule;
 import godmode.core.facts.resource.Resource;
 import godmode.core.facts.upgrade.Effect;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Judges what the changed fields of a resource do when they are applied: change it in place,
@@ -60,20 +61,20 @@ record FieldEffects(Verdicts verdicts) {
               cause + " replaces " + resourceLabel + " in some cases", change.at());
       case UNKNOWN ->
           verdicts.cannotJudge(Sentences.because(cause, change.rule().because()), change.at());
-      case REJECT -> add(Effect.REJECTED, change, change.phraseOf(resourceLabel) + " is refused");
+      case REJECT -> add(Effect.REJECTED, change, resourceLabel, change.phraseOf(resourceLabel) + " is refused");
       case INTERRUPT ->
-          add(Effect.INTERRUPTS, change, cause + " interrupts writes to " + storeName);
+          add(Effect.INTERRUPTS, change, storeName, cause + " interrupts writes to " + storeName);
       case START_EMPTY ->
-          add(Effect.STARTS_EMPTY, change, storeName + " starts empty after " + cause);
-      case OVERWRITE -> add(Effect.DESTROYS, change, storeName + " loses its data after " + cause);
+          add(Effect.STARTS_EMPTY, change, storeName, storeName + " starts empty after " + cause);
+      case OVERWRITE -> add(Effect.DESTROYS, change, storeName, storeName + " loses its data after " + cause);
     }
   }
 
-  private void add(Effect effect, FieldChange change, String statement) {
+  private void add(Effect effect, FieldChange change, String subject, String statement) {
     verdicts.add(
         effect,
         /* isCertain= */ true,
-        change.name(),
+        change.name(), List.of(subject, change.shownValues(), change.rule().because()),
         Sentences.because(statement, change.rule().because()),
         change.rule().steps(),
         List.of(change.at()));
@@ -81,26 +82,10 @@ record FieldEffects(Verdicts verdicts) {
 
   private void replace(FieldChange change, String resourceLabel, Deletion.Fate fate) {
     String replacementClause = change.phrase() + " replaces " + resourceLabel;
-    switch (fate.outcome()) {
-      case DELETED ->
-          replace(Effect.DESTROYS, change, replacementClause + " and deletes its data", fate);
-      case KEPT ->
-          replace(Effect.STARTS_EMPTY, change, replacementClause + " with an empty one", fate);
-      case REFUSED ->
-          replace(Effect.REJECTED, change, replacementClause + ", which is refused", fate);
-      case UNKNOWN ->
-          verdicts.cannotJudge(Sentences.because(replacementClause, fate.because()), change.at());
-    }
+    BiConsumer<Effect, String> report = (effect, result) -> verdicts.add(effect, fate.isCertain(), change.name(), List.of(resourceLabel, change.shownValues(), fate.because()), Sentences.because(replacementClause + result, fate.because()), change.rule().steps(), List.of(change.at()), fate.evidence());
+switch (fate.outcome()) { case DELETED -> report.accept(Effect.DESTROYS, " and deletes its data"); case KEPT -> report.accept(Effect.STARTS_EMPTY, " with an empty one"); case REFUSED -> report.accept(Effect.REJECTED, ", which is refused");
+case UNKNOWN -> verdicts.cannotJudge(Sentences.because(replacementClause, fate.because()), change.at()); }
   }
 
-  private void replace(Effect effect, FieldChange change, String statement, Deletion.Fate fate) {
-    verdicts.add(
-        effect,
-        fate.isCertain(),
-        change.name(),
-        Sentences.because(statement, fate.because()),
-        change.rule().steps(),
-        List.of(change.at()),
-        fate.evidence());
-  }
+
 }

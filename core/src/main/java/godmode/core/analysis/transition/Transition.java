@@ -11,6 +11,7 @@ import java.util.List;
  * @param component its id after the change, or before it if it was removed
  * @param isCertain false if it depends on something that the files do not show
  * @param topic what changes, stable across runs: a field, a resource or {@code version}
+ * @param values the names and the old and new state that tell it from others of its topic
  * @param message one sentence without a full stop
  * @param steps the safe way to make the change, as full sentences
  * @param evidence places in the new revision, the changed line first
@@ -21,7 +22,7 @@ public record Transition(
     String component,
     Effect effect,
     boolean isCertain,
-    String topic,
+    String topic, List<?> values,
     String message,
     List<String> steps,
     List<SourceLocation> evidence,
@@ -38,7 +39,7 @@ public record Transition(
         component,
         effect,
         isCertain,
-        topic,
+        topic, values,
         message,
         steps,
         evidence,
@@ -51,7 +52,7 @@ public record Transition(
         component,
         effect,
         isCertain,
-        topic,
+        topic, values,
         message,
         newSteps,
         evidence,
@@ -61,6 +62,6 @@ public record Transition(
   /** The same transition with only these places of the new revision. */
   public Transition citing(List<SourceLocation> places) {
     return new Transition(
-        environment, component, effect, isCertain, topic, message, steps, places, List.of());
+        environment, component, effect, isCertain, topic, values, message, steps, places, List.of());
   }
 }

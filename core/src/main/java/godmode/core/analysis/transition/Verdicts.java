@@ -35,18 +35,18 @@ record Verdicts(Installation subject, List<Transition> transitions, List<Unjudge
   void add(
       Effect effect,
       boolean isCertain,
-      String topic,
+      String topic, List<?> values,
       String message,
       List<String> steps,
       List<SourceLocation> evidence) {
-    add(effect, isCertain, topic, message, steps, evidence, List.of());
+    add(effect, isCertain, topic, values, message, steps, evidence, List.of());
   }
 
   /** Adds a transition that also cites places of the old revision. */
   void add(
       Effect effect,
       boolean isCertain,
-      String topic,
+      String topic, List<?> values,
       String message,
       List<String> steps,
       List<SourceLocation> evidence,
@@ -57,7 +57,7 @@ record Verdicts(Installation subject, List<Transition> transitions, List<Unjudge
             subject.component(),
             effect,
             isCertain,
-            topic,
+            topic, values,
             message,
             steps,
             cited(evidence),

@@ -68,7 +68,10 @@ public record UpgradeRule(
     return fill(message, placeholders);
   }
 
-  public List<String> stepsWith(Map<String, String> placeholders, boolean wasTried) {
+  /** The values of the placeholders that its message has. */
+public List<String> valuesFrom(Map<String, String> placeholders) { return PLACEHOLDER.matcher(message).results().map(it -> fill(it.group(), placeholders)).toList(); }
+
+public List<String> stepsWith(Map<String, String> placeholders, boolean wasTried) {
     return (wasTried ? guidance : guidance.withoutProcedures())
         .steps().stream().map(step -> fill(step, placeholders)).toList();
   }

@@ -1,5 +1,6 @@
 package godmode.core.judgment.change;
 
+import java.util.LinkedHashMap;
 import godmode.core.analysis.failure.Change;
 import godmode.core.analysis.transition.Transition;
 import godmode.core.analysis.transition.Transitions;
@@ -33,12 +34,11 @@ import java.util.stream.Stream;
  * All that differs between two revisions, as one table whose rows know their findings and risks.
  */
 public final class ChangeTable {
-  /** A conclusion with the environments in which it holds. */
-  public record Shared<T>(T value, List<Environment> environments) {}
+  
 
   private final List<Finding> unmatched;
   private final List<Finding> accepted;
-  private final List<Shared<Risk>> risks;
+  private final Map<Risk, List<Environment>> risks;
   private final List<Consequence> rows = new ArrayList<>();
 
   ChangeTable(
@@ -86,20 +86,11 @@ public final class ChangeTable {
   }
 
   /** The established risks that the change adds, those of the main deployment first. */
-  public List<Shared<Risk>> risks() {
-    return risks;
+  public List<Risk> risks() { return List.copyOf(risks.keySet());
   }
 
-  /** Whether the rows give the cause of a risk for all of its components. */
-  public boolean tells(Risk risk) {
-    List<Consequence> causes =
-        rows.stream()
-            .filter(row -> row.risks().stream().map(ChangeTable::key).anyMatch(key(risk)::equals))
-            .toList();
-    return causes.stream().anyMatch(it -> it.kind() == Kind.WORSE_FOR_USERS)
-        || (!causes.isEmpty()
-            && causes.stream().map(Consequence::component).toList().containsAll(risk.components()));
-  }
+  /** The environments in which a risk is new; none if the change does not add it. */
+public List<Environment> environmentsOf(Risk risk) { return risks.getOrDefault(risk, List.of()); }
 
   private void addTransition(List<Transition> alike) {
     Transition first = alike.get(0);
@@ -160,18 +151,17 @@ public final class ChangeTable {
             List.of(),
             finding,
             isAccepted && finding.isEmpty() && first.isFinding(),
-            risks.stream().map(Shared::value).filter(it -> it.followsFrom(first)).toList()));
+            risks.keySet().stream().filter(it -> it.followsFrom(first)).toList()));
   }
 
-  private void addLoss(Shared<Sentence> shared) {
-    Sentence loss = shared.value;
+  private void addLoss(Sentence loss, List<Environment> environments) {
     Optional<Risk> risk = loss.risk().filter(Risk::isEstablished);
     rows.add(
         new Consequence(
             Kind.WORSE_FOR_USERS,
             risk.map(Risk::component).orElse(""),
             risk.filter(it -> it.components().size() > 1).map(Risk::message).orElse(loss.text()),
-            shared.environments,
+            environments,
             loss.evidence().stream().findFirst(),
             List.of(),
             Optional.empty(),
@@ -189,21 +179,17 @@ public final class ChangeTable {
     return finding.severity() == Severity.ERROR;
   }
 
-  private static Object key(Risk risk) {
+  static Object key(Risk risk) {
     return List.of(risk.cause(), Set.copyOf(risk.components()));
   }
 
-  private static <T extends Conclusion> List<Shared<T>> established(
+  private static <T extends Conclusion> Map<T, List<Environment>> established(
       List<SystemChanges> systems, Function<SystemChanges, List<T>> part, Function<T, Object> key) {
     Stream<Map.Entry<T, Environment>> all =
         systems.stream()
             .flatMap(it -> part.apply(it).stream().map(row -> Map.entry(row, it.environment())))
             .filter(it -> it.getKey().isEstablished());
-    return Grouping.by(all, it -> key.apply(it.getKey()))
-        .map(
-            it ->
-                new Shared<>(it.get(0).getKey(), Consequence.environments(it, Map.Entry::getValue)))
-        .toList();
+    Map<T, List<Environment>> shared = new LinkedHashMap<>(); Grouping.by(all, it -> key.apply(it.getKey())).forEach(it -> shared.put(it.get(0).getKey(), Consequence.environments(it, Map.Entry::getValue))); return shared;
   }
 
   /** What users lose in development matters only if there is no other deployment. */

@@ -60,7 +60,10 @@ public record Consequence(
     }
   }
 
-  Problem.Cause cause() {
+  /** What users lose is one row for all components that share its risk. */
+boolean concerns(String id) { return kind == Kind.WORSE_FOR_USERS || component.equals(id); }
+
+Problem.Cause cause() {
     return Problem.Cause.of(component, at);
   }
 

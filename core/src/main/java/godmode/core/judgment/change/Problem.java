@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 /**
  * All that one cause does, which a report for people gives one entry.
  *
- * @param consequences the worst first
- * @param findings the new findings about the resulting state, which need no entry of their own
+ * @param consequences what a change does, the worst first; empty if the problem is only a risk
+ * @param findings the findings about the resulting state, which need no entry of their own
  */
-public record Problem(List<Consequence> consequences, List<Finding> findings) {
+public record Problem(List<Consequence> consequences, List<Risk> risks, List<Finding> findings) {
   /**
    * A changed line of a component. Analyses cite different columns of a line, so the column does
    * not count.
@@ -38,12 +38,14 @@ public record Problem(List<Consequence> consequences, List<Finding> findings) {
     return consequences.get(0);
   }
 
-  public List<Risk> risks() {
-    return consequences.stream().flatMap(it -> it.risks().stream()).distinct().toList();
-  }
+public boolean includes(Finding finding) { return findings.contains(finding) || consequences.stream().anyMatch(it -> it.finding().equals(Optional.of(finding))); }
 
-  /** One problem for each cause and kind of consequence, in the order of the rows. */
-  public static List<Problem> allOf(List<Consequence> rows, List<Finding> newFindings) {
+public boolean hasFindingIn(String component) { return findings.stream().anyMatch(it -> it.component().equals(component)); }
+
+public boolean isOfChange() { return !consequences.isEmpty(); }
+
+  /** One problem for each cause: first those of the rows of a change, and then the risks that these do not explain. Each finding goes to the first problem that has its cause. */
+  public static List<Problem> allOf(List<Consequence> rows, List<Risk> risks, List<Finding> findings) {
     Set<Cause> regressions =
         rows.stream()
             .filter(Problem::isRegression)
@@ -53,12 +55,12 @@ public record Problem(List<Consequence> consequences, List<Finding> findings) {
     // own.
     Predicate<Consequence> isImplied =
         it -> it.kind() == Kind.EMPTY_START && regressions.contains(it.cause());
-    List<Finding> untold = new ArrayList<>(newFindings);
-    return Grouping.by(
+    List<Finding> untold = new ArrayList<>(findings); List<Problem> problems = new ArrayList<>(); Grouping.by(
             rows.stream().sorted(Comparator.comparing(isImplied::test)),
             it -> key(it, isImplied.test(it) ? Kind.WORSE_FOR_STORE : it.kind()))
-        .map(it -> new Problem(it, take(untold, it)))
-        .toList();
+        .forEach(it -> problems.add(of(it, it.stream().flatMap(row -> row.risks().stream()).distinct().toList(), untold)));
+risks.stream().filter(it -> !isExplained(it, rows)).forEach(it -> problems.add(of(List.of(), List.of(it), untold)));
+return problems;
   }
 
   private static Object key(Consequence row, Kind kind) {
@@ -69,17 +71,13 @@ public record Problem(List<Consequence> consequences, List<Finding> findings) {
     return row.kind() == Kind.WORSE_FOR_STORE && row.finding().isPresent();
   }
 
-  /** A finding may fail the check, so only an entry that is a finding itself can stand for it. */
-  private static List<Finding> take(List<Finding> findings, List<Consequence> rows) {
-    Consequence worst = rows.get(0);
-    List<Risk> risks = rows.stream().flatMap(it -> it.risks().stream()).toList();
-    List<Finding> taken =
-        findings.stream()
-            .filter(it -> isRegression(worst) && it.component().equals(worst.component()))
-            .filter(it -> worst.environments().containsAll(it.environments()))
-            .filter(it -> risks.stream().anyMatch(risk -> risk.tells(it)))
-            .toList();
-    findings.removeAll(taken);
-    return taken;
-  }
+  private static Problem of(List<Consequence> rows, List<Risk> risks, List<Finding> untold) {
+List<Finding> own = untold.stream().filter(it -> risks.stream().anyMatch(risk -> risk.tells(it))).filter(it -> rows.isEmpty() || rows.get(0).concerns(it.component())).toList();
+untold.removeAll(own);
+return new Problem(rows, risks, own); }
+
+private static boolean isExplained(Risk risk, List<Consequence> rows) {
+Object key = ChangeTable.key(risk);
+List<Consequence> causes = rows.stream().filter(row -> row.risks().stream().map(ChangeTable::key).anyMatch(key::equals)).toList();
+return !causes.isEmpty() && risk.components().stream().allMatch(id -> causes.stream().anyMatch(it -> it.concerns(id))); }
 }
