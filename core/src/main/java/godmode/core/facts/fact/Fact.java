@@ -13,10 +13,10 @@ public sealed interface Fact<T> {
   Attribute<T> attribute();
 
   /** Dispatches on whether the fact is known, disputed or unknown. */
-  <R> R match(
+  default <R> R match(
       Function<? super Known<T>, ? extends R> known,
       Function<? super Disputed<T>, ? extends R> disputed,
-      Function<? super Unknown<T>, ? extends R> unknown);
+      Function<? super Unknown<T>, ? extends R> unknown) { if (this instanceof Known<T> it) { return known.apply(it); } else if (this instanceof Disputed<T> it) { return disputed.apply(it); } return unknown.apply((Unknown<T>) this); }
 
   /** The known value, if any. Use it to print or list facts, not to evaluate rules. */
   default Optional<T> value() {
@@ -69,13 +69,7 @@ public sealed interface Fact<T> {
       }
     }
 
-    @Override
-    public <R> R match(
-        Function<? super Known<T>, ? extends R> known,
-        Function<? super Disputed<T>, ? extends R> disputed,
-        Function<? super Unknown<T>, ? extends R> unknown) {
-      return known.apply(this);
-    }
+    
   }
 
   /**
@@ -91,13 +85,7 @@ public sealed interface Fact<T> {
       sides = List.copyOf(sides);
     }
 
-    @Override
-    public <R> R match(
-        Function<? super Known<T>, ? extends R> known,
-        Function<? super Disputed<T>, ? extends R> disputed,
-        Function<? super Unknown<T>, ? extends R> unknown) {
-      return disputed.apply(this);
-    }
+    
   }
 
   /**
@@ -125,13 +113,7 @@ public sealed interface Fact<T> {
       this(attribute, owner, UnknownCause.UNREADABLE, why, List.of());
     }
 
-    @Override
-    public <R> R match(
-        Function<? super Known<T>, ? extends R> known,
-        Function<? super Disputed<T>, ? extends R> disputed,
-        Function<? super Unknown<T>, ? extends R> unknown) {
-      return unknown.apply(this);
-    }
+    
   }
 
   /** Whether it has a value that is more than a vendor's default. */

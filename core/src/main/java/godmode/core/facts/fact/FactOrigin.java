@@ -6,51 +6,35 @@ import java.util.function.Function;
 /** The source of a fact. */
 public sealed interface FactOrigin {
   /** The confidence that this origin gives. */
-  Confidence confidence();
+  default Confidence confidence() { return match(declared -> Confidence.CERTAIN, detected -> detected.directness == InferenceLevel.STATED ? Confidence.CERTAIN : Confidence.LIKELY, answered -> Confidence.CERTAIN, vendor -> vendor.verified ? Confidence.LIKELY : Confidence.POSSIBLE); }
 
   /** Its location, if it is in a file of the repository. */
-  Optional<SourceLocation> place();
+  default Optional<SourceLocation> place() { return match(declared -> Optional.of(declared.at), detected -> Optional.of(detected.at.cited()), answered -> Optional.empty(), vendor -> Optional.empty()); }
 
   /** The template line that prints it, if {@link #place} is in a values file; else that place. */
   default Optional<SourceLocation> placeOfUse() {
-    return place();
+    return this instanceof Detected detected ? Optional.of(detected.at.withoutOrigins()) : place();
   }
 
   /** One or two words for a report: the detector, {@code declared}, {@code vendor default}. */
-  String label();
+  default String label() { return match(declared -> "declared", Detected::detector, answered -> "answered", vendor -> vendor.verified ? "vendor default" : "unverified vendor default"); }
 
   /** Dispatches on the kind of origin. */
-  <R> R match(
+  default <R> R match(
       Function<? super Declared, ? extends R> declared,
       Function<? super Detected, ? extends R> detected,
       Function<? super Answered, ? extends R> answered,
-      Function<? super VendorDefault, ? extends R> vendorDefault);
+      Function<? super VendorDefault, ? extends R> vendorDefault) { if (this instanceof Declared it) { return declared.apply(it); } else if (this instanceof Detected it) { return detected.apply(it); } else if (this instanceof Answered it) { return answered.apply(it); } return vendorDefault.apply((VendorDefault) this); }
 
   /** Declared in the design record. */
   record Declared(SourceLocation at) implements FactOrigin {
-    @Override
-    public Confidence confidence() {
-      return Confidence.CERTAIN;
-    }
+    
 
-    @Override
-    public Optional<SourceLocation> place() {
-      return Optional.of(at);
-    }
+    
 
-    @Override
-    public String label() {
-      return "declared";
-    }
+    
 
-    @Override
-    public <R> R match(
-        Function<? super Declared, ? extends R> declared,
-        Function<? super Detected, ? extends R> detected,
-        Function<? super Answered, ? extends R> answered,
-        Function<? super VendorDefault, ? extends R> vendorDefault) {
-      return declared.apply(this);
-    }
+    
   }
 
   /**
@@ -75,34 +59,15 @@ public sealed interface FactOrigin {
       this(at, detector, directness, "");
     }
 
-    @Override
-    public Confidence confidence() {
-      return directness == InferenceLevel.STATED ? Confidence.CERTAIN : Confidence.LIKELY;
-    }
+    
 
-    @Override
-    public Optional<SourceLocation> place() {
-      return Optional.of(at.cited());
-    }
+    
 
-    @Override
-    public Optional<SourceLocation> placeOfUse() {
-      return Optional.of(at.withoutOrigins());
-    }
+    
 
-    @Override
-    public String label() {
-      return detector;
-    }
+    
 
-    @Override
-    public <R> R match(
-        Function<? super Declared, ? extends R> declared,
-        Function<? super Detected, ? extends R> detected,
-        Function<? super Answered, ? extends R> answered,
-        Function<? super VendorDefault, ? extends R> vendorDefault) {
-      return detected.apply(this);
-    }
+    
   }
 
   /**
@@ -111,29 +76,13 @@ public sealed interface FactOrigin {
    * @param question what was answered, such as the path of a decision or a command-line option
    */
   record Answered(String question) implements FactOrigin {
-    @Override
-    public Confidence confidence() {
-      return Confidence.CERTAIN;
-    }
+    
 
-    @Override
-    public Optional<SourceLocation> place() {
-      return Optional.empty();
-    }
+    
 
-    @Override
-    public String label() {
-      return "answered";
-    }
+    
 
-    @Override
-    public <R> R match(
-        Function<? super Declared, ? extends R> declared,
-        Function<? super Detected, ? extends R> detected,
-        Function<? super Answered, ? extends R> answered,
-        Function<? super VendorDefault, ? extends R> vendorDefault) {
-      return answered.apply(this);
-    }
+    
   }
 
   /**
@@ -144,28 +93,12 @@ public sealed interface FactOrigin {
    * @param verified whether the source was checked; an unverified default cannot support an error
    */
   record VendorDefault(String technology, String source, boolean verified) implements FactOrigin {
-    @Override
-    public Confidence confidence() {
-      return verified ? Confidence.LIKELY : Confidence.POSSIBLE;
-    }
+    
 
-    @Override
-    public Optional<SourceLocation> place() {
-      return Optional.empty();
-    }
+    
 
-    @Override
-    public String label() {
-      return verified ? "vendor default" : "unverified vendor default";
-    }
+    
 
-    @Override
-    public <R> R match(
-        Function<? super Declared, ? extends R> declared,
-        Function<? super Detected, ? extends R> detected,
-        Function<? super Answered, ? extends R> answered,
-        Function<? super VendorDefault, ? extends R> vendorDefault) {
-      return vendorDefault.apply(this);
-    }
+    
   }
 }

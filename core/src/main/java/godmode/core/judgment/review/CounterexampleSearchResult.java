@@ -7,22 +7,15 @@ import java.util.function.Function;
 /** The result of a search for a counterexample. A search that ends early never counts as a pass. */
 public sealed interface CounterexampleSearchResult {
   /** Dispatches on the kind of result. */
-  <R> R match(
+  default <R> R match(
       Function<? super Found, ? extends R> found,
       Function<? super Exhausted, ? extends R> exhausted,
       Function<? super BudgetSpent, ? extends R> budgetSpent,
-      Function<? super NotModelled, ? extends R> notModelled);
+      Function<? super NotModelled, ? extends R> notModelled) { if (this instanceof Found it) { return found.apply(it); } else if (this instanceof Exhausted it) { return exhausted.apply(it); } else if (this instanceof BudgetSpent it) { return budgetSpent.apply(it); } return notModelled.apply((NotModelled) this); }
 
   /** A counterexample was found. */
   record Found(Counterexample counterexample) implements CounterexampleSearchResult {
-    @Override
-    public <R> R match(
-        Function<? super Found, ? extends R> found,
-        Function<? super Exhausted, ? extends R> exhausted,
-        Function<? super BudgetSpent, ? extends R> budgetSpent,
-        Function<? super NotModelled, ? extends R> notModelled) {
-      return found.apply(this);
-    }
+    
   }
 
   /**
@@ -42,14 +35,7 @@ public sealed interface CounterexampleSearchResult {
       reached = List.copyOf(reached);
     }
 
-    @Override
-    public <R> R match(
-        Function<? super Found, ? extends R> found,
-        Function<? super Exhausted, ? extends R> exhausted,
-        Function<? super BudgetSpent, ? extends R> budgetSpent,
-        Function<? super NotModelled, ? extends R> notModelled) {
-      return exhausted.apply(this);
-    }
+    
   }
 
   /**
@@ -68,25 +54,11 @@ public sealed interface CounterexampleSearchResult {
       bounds = List.copyOf(bounds);
     }
 
-    @Override
-    public <R> R match(
-        Function<? super Found, ? extends R> found,
-        Function<? super Exhausted, ? extends R> exhausted,
-        Function<? super BudgetSpent, ? extends R> budgetSpent,
-        Function<? super NotModelled, ? extends R> notModelled) {
-      return budgetSpent.apply(this);
-    }
+    
   }
 
   /** The rule has no model, or a parameter of the design is unknown. */
   record NotModelled(String why) implements CounterexampleSearchResult {
-    @Override
-    public <R> R match(
-        Function<? super Found, ? extends R> found,
-        Function<? super Exhausted, ? extends R> exhausted,
-        Function<? super BudgetSpent, ? extends R> budgetSpent,
-        Function<? super NotModelled, ? extends R> notModelled) {
-      return notModelled.apply(this);
-    }
+    
   }
 }

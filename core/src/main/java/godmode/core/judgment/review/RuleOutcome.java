@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  */
 public sealed interface RuleOutcome {
   /** Dispatches on the kind of outcome. */
-  <R> R match(
+  default <R> R match(
       Function<? super Holds, ? extends R> holds,
       Function<? super Violated, ? extends R> violated,
       Function<? super Undecided, ? extends R> undecided,
-      Function<? super NotApplicable, ? extends R> notApplicable);
+      Function<? super NotApplicable, ? extends R> notApplicable) { if (this instanceof Holds it) { return holds.apply(it); } else if (this instanceof Violated it) { return violated.apply(it); } else if (this instanceof Undecided it) { return undecided.apply(it); } return notApplicable.apply((NotApplicable) this); }
 
   /**
    * The subject passes the rule.
@@ -81,14 +81,7 @@ public sealed interface RuleOutcome {
       grounds = List.copyOf(grounds);
     }
 
-    @Override
-    public <R> R match(
-        Function<? super Holds, ? extends R> holds,
-        Function<? super Violated, ? extends R> violated,
-        Function<? super Undecided, ? extends R> undecided,
-        Function<? super NotApplicable, ? extends R> notApplicable) {
-      return holds.apply(this);
-    }
+    
   }
 
   /**
@@ -132,14 +125,7 @@ public sealed interface RuleOutcome {
       return new Violated(severity, what, because, remedy, newGrounds, newPath, newAssumptions);
     }
 
-    @Override
-    public <R> R match(
-        Function<? super Holds, ? extends R> holds,
-        Function<? super Violated, ? extends R> violated,
-        Function<? super Undecided, ? extends R> undecided,
-        Function<? super NotApplicable, ? extends R> notApplicable) {
-      return violated.apply(this);
-    }
+    
   }
 
   /** Facts are missing. */
@@ -153,26 +139,12 @@ public sealed interface RuleOutcome {
       return missing.stream().anyMatch(gap -> gap.attribute().isDecision());
     }
 
-    @Override
-    public <R> R match(
-        Function<? super Holds, ? extends R> holds,
-        Function<? super Violated, ? extends R> violated,
-        Function<? super Undecided, ? extends R> undecided,
-        Function<? super NotApplicable, ? extends R> notApplicable) {
-      return undecided.apply(this);
-    }
+    
   }
 
   /** The hazard cannot exist here, and why. */
   record NotApplicable(String because) implements RuleOutcome {
-    @Override
-    public <R> R match(
-        Function<? super Holds, ? extends R> holds,
-        Function<? super Violated, ? extends R> violated,
-        Function<? super Undecided, ? extends R> undecided,
-        Function<? super NotApplicable, ? extends R> notApplicable) {
-      return notApplicable.apply(this);
-    }
+    
   }
 
   /** This outcome with facts to point at, before those that it has. */
