@@ -31,7 +31,7 @@ public record ChangeEntry(Consequence row, List<String> details, List<Finding> f
 List<Finding> findings = new ArrayList<>();
 for (Finding finding : problem.findings()) {
 // A finding may fail the check, so only an entry that is a finding itself can stand for it.
-if (worst.finding().isPresent() && worst.environments().containsAll(finding.environments())) { details.add(advice(finding.remedy()) + tag(finding)); } else { findings.add(finding); } }
+if (worst.finding().isPresent() &&  worst.environments().containsAll(finding.environments())) { details.add(advice(finding.remedy()) + tag(finding)); } else { findings.add(finding); } }
     boolean isOfStore = worst.kind() == Kind.WORSE_FOR_STORE; if (!worst.isAccepted() && (!isOfStore || problem.findings().isEmpty())) { problem.risks().stream().filter(it -> !it.components().stream().allMatch(problem::hasFindingIn))
           .map(it -> advice(it.fix()))
           .distinct()

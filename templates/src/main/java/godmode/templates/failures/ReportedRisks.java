@@ -35,7 +35,7 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew, Li
   public static ReportedRisks of(
       Review review, ReportRequest request, Supplier<ShownSystem> system) {
     ChangeReport changes = new ChangeReport(review, request);
-List<Finding> printed = request.isWhole() || request.asksFor(ReviewSection.VALIDATE) ? changes.otherFindings() : List.of();
+List<Finding> printed = request.isWhole() || request.asksFor(ReviewSection.VALIDATE) ? request.gate().newFindings(review.findings()) : List.of();
 boolean areNew = request.changes().isPresent();
 Optional<ShownSystem> shown = areNew ? Optional.empty() : Optional.of(system.get());
 List<Risk> all = shown.map(it -> it.analysis().risks()).orElseGet(changes::newRisks);

@@ -55,11 +55,11 @@ public boolean isOfChange() { return !consequences.isEmpty(); }
     // own.
     Predicate<Consequence> isImplied =
         it -> it.kind() == Kind.EMPTY_START && regressions.contains(it.cause());
-    List<Finding> untold = new ArrayList<>(findings); List<Problem> problems = new ArrayList<>(); Grouping.by(
+    List<Finding> untold = new ArrayList<>(findings); untold.removeIf(Finding::isAboutChange); List<Problem> problems = new ArrayList<>(); Grouping.by(
             rows.stream().sorted(Comparator.comparing(isImplied::test)),
             it -> key(it, isImplied.test(it) ? Kind.WORSE_FOR_STORE : it.kind()))
         .forEach(it -> problems.add(of(it, it.stream().flatMap(row -> row.risks().stream()).distinct().toList(), untold)));
-risks.stream().filter(it -> !isExplained(it, rows)).forEach(it -> problems.add(of(List.of(), List.of(it), untold)));
+List<Finding> told = problems.stream().flatMap(it -> it.findings.stream()).toList(); risks.stream().filter(it -> !isExplained(it, rows, told)).forEach(it -> problems.add(of(List.of(), List.of(it), untold)));
 return problems;
   }
 
@@ -72,12 +72,15 @@ return problems;
   }
 
   private static Problem of(List<Consequence> rows, List<Risk> risks, List<Finding> untold) {
-List<Finding> own = untold.stream().filter(it -> risks.stream().anyMatch(risk -> risk.tells(it))).filter(it -> rows.isEmpty() || rows.get(0).concerns(it.component())).toList();
+List<Finding> own = untold.stream().filter(it -> rows.isEmpty() || rows.get(0).concerns(it.component())).filter(it -> risks.stream().anyMatch(risk -> risk.tells(it)) || isOnLine(it, rows)).toList();
 untold.removeAll(own);
 return new Problem(rows, risks, own); }
 
-private static boolean isExplained(Risk risk, List<Consequence> rows) {
+private static boolean isOnLine(Finding finding, List<Consequence> rows) { return rows.stream().anyMatch(it -> it.kind() == Kind.WORSE_FOR_STORE && it.cause().equals(Cause.of(finding))); }
+
+private static boolean isExplained(Risk risk, List<Consequence> rows, List<Finding> told) {
 Object key = ChangeTable.key(risk);
 List<Consequence> causes = rows.stream().filter(row -> row.risks().stream().map(ChangeTable::key).anyMatch(key::equals)).toList();
-return !causes.isEmpty() && risk.components().stream().allMatch(id -> causes.stream().anyMatch(it -> it.concerns(id))); }
+List<String> withFinding = told.stream().filter(risk::tells).map(Finding::component).toList();
+return !(causes.isEmpty() && withFinding.isEmpty()) && risk.components().stream().allMatch(id -> withFinding.contains(id) || causes.stream().anyMatch(it -> it.concerns(id))); }
 }
