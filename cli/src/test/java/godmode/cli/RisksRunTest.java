@@ -1,6 +1,5 @@
 package godmode.cli;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -46,9 +45,13 @@ class RisksRunTest {
         .doesNotContain("No single point");
   }
 
-  private Repository changed(int before, int after) throws Exception { return changed("api.yaml", API, before, after); }
+  private Repository changed(int before, int after) throws Exception {
+    return changed("api.yaml", API, before, after);
+  }
 
-private Repository changed(String file, String text, Object before, Object after) throws Exception { Repository shop = new Repository(folder).with(file, text.formatted(before));
+  private Repository changed(String file, String text, Object before, Object after)
+      throws Exception {
+    Repository shop = new Repository(folder).with(file, text.formatted(before));
     try (Git git = Git.init().setDirectory(folder.toFile()).call()) {
       SinceRunTest.commit(git, "first");
     }
@@ -180,11 +183,13 @@ private Repository changed(String file, String text, Object before, Object after
   }
 
   @Test
-void a_finding_on_the_line_of_a_regression_stands_in_its_entry() throws Exception {
-String kafka = """
+  void a_finding_on_the_line_of_a_regression_stands_in_its_entry() throws Exception {
+    String kafka =
+        """
         services:
           kafka-1: &broker
             image: confluentinc/cp-kafka:7.6.0
+            restart: always
             environment:
               KAFKA_ZOOKEEPER_CONNECT: zk:2181
               KAFKA_DEFAULT_REPLICATION_FACTOR: 3
@@ -192,21 +197,36 @@ String kafka = """
           kafka-2: *broker
           kafka-3: *broker
         """;
-Repository shop = changed("compose.yaml", kafka, 2, 3);
+    Repository shop = changed("compose.yaml", kafka, 2, 3);
 
-for (String format : List.of("text", "markdown")) {
-assertThat(shop.validate("--since", "HEAD", "--format", format).out()).containsOnlyOnce("compose.yaml:7").containsSubsequence("no longer survives", "- Fix: Set", "min-isr-without-spare").doesNotContain("New risks"); }
-String card = "data-rule=\"min-isr-without-spare";
-assertThat(shop.validate("--since", "HEAD", "--format", "html").out()).containsOnlyOnce(card).containsSubsequence("id=\"changes\"", card, "id=\"findings\"").doesNotContain("New risks"); }
+    for (String format : List.of("text", "markdown")) {
+      assertThat(shop.validate("--since", "HEAD", "--format", format).out())
+          .containsOnlyOnce("compose.yaml:8")
+          .containsSubsequence("no longer survives", "- Fix: Set", "min-isr-without-spare")
+          .doesNotContain("New risks");
+    }
+    String card = "data-rule=\"min-isr-without-spare";
+    assertThat(shop.validate("--since", "HEAD", "--format", "html").out())
+        .containsOnlyOnce(card)
+        .containsSubsequence("id=\"changes\"", card, "id=\"findings\"")
+        .doesNotContain("New risks");
+  }
 
-@Test void a_finding_keeps_its_own_words_below_a_change_that_is_no_finding() throws Exception {
-String db = "services: {db: {image: 'postgres:16', command: postgres -c fsync=%s, volumes: ['./db:/var/lib/postgresql/data']}}";
-Repository shop = changed("compose.yaml", db, "on", "off");
+  @Test
+  void a_finding_keeps_its_own_words_below_a_change_that_is_no_finding() throws Exception {
+    String db =
+        "services: {db: {image: 'postgres:16', command: postgres -c fsync=%s, volumes: ['./db:/var/lib/postgresql/data']}}";
+    Repository shop = changed("compose.yaml", db, "on", "off");
 
-assertThat(shop.validate("--since", "HEAD").out()).containsOnlyOnce("unsynced-writes").containsSubsequence("worse: db", "db can lose acknowledged", "file read");
-assertThat(shop.validate("--since", "HEAD", "--format", "markdown").out()).containsOnlyOnce("`unsynced-writes`").containsSubsequence("**worse:** db", "\n  <details>", "No finding blocks"); }
+    assertThat(shop.validate("--since", "HEAD").out())
+        .containsOnlyOnce("unsynced-writes")
+        .containsSubsequence("worse: db", "db can lose acknowledged", "file read");
+    assertThat(shop.validate("--since", "HEAD", "--format", "markdown").out())
+        .containsOnlyOnce("`unsynced-writes`")
+        .containsSubsequence("**worse:** db", "\n  <details>", "No finding blocks");
+  }
 
-@Test
+  @Test
   void a_backup_that_the_design_record_names_has_the_ground_answered() throws Exception {
     Repository shop =
         new Repository(folder)

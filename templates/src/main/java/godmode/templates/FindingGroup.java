@@ -51,7 +51,14 @@ public record FindingGroup(List<Finding> findings) {
   }
 
   /** Whether the fixes set the same values, and take as many steps on a running system. */
-public boolean hasOneFix() { return findings.stream().map(it -> shape(it.remedy())).distinct().count() == 1; }
+  public boolean hasOneFix() {
+    return findings.stream().map(it -> shape(it.remedy())).distinct().count() == 1;
+  }
 
-private static List<?> shape(Fix fix) { return List.of(fix.applicability(), fix.steps().size(), fix.changes().stream().map(it -> List.of(it.attribute(), it.value())).toList()); }
+  private static List<?> shape(Fix fix) {
+    return List.of(
+        fix.applicability(),
+        fix.steps().size(),
+        fix.changes().stream().map(it -> List.of(it.attribute(), it.value())).toList());
+  }
 }

@@ -4,7 +4,7 @@ import godmode.core.assembly.evidence.Component;
 import godmode.core.assembly.evidence.Connection;
 import godmode.core.assembly.evidence.ConnectionKind;
 import godmode.core.assembly.evidence.Topology;
-import java.util.ArrayList;
+import godmode.core.facts.vocabulary.Grouping;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,6 +12,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The drawable graph of a topology. In a large system, a store with a single user is drawn inside
@@ -137,29 +140,17 @@ public record TopologyGraph(List<Box> boxes, List<Arrow> arrows, boolean isLarge
 
   private static List<Arrow> arrows(
       List<Connection> connections, Map<String, String> ownerIdsByStore, boolean isLarge) {
-    // The key holds the source box, the target box, and whether the arrow is in the background.
-    Map<List<Object>, List<Connection>> connectionsByArrow = new LinkedHashMap<>();
-    for (Connection connection : connections) {
-      String target = connection.target();
-      // A store inside the box of its owner needs no arrow from it.
-      if (!connection.source().equals(ownerIdsByStore.get(target))) {
-        String targetBox = ownerIdsByStore.getOrDefault(target, target);
-        boolean isBackground = isLarge && BACKGROUND.contains(connection.kind());
-        connectionsByArrow
-            .computeIfAbsent(
-                List.of(connection.source(), targetBox, isBackground), k -> new ArrayList<>())
-            .add(connection);
-      }
-    }
-    List<Arrow> arrows = new ArrayList<>();
-    connectionsByArrow.forEach(
-        (key, arrowConnections) ->
-            arrows.add(
+    Function<Connection, String> boxOf =
+        it -> ownerIdsByStore.getOrDefault(it.target(), it.target());
+    Predicate<Connection> isBackground = it -> isLarge && BACKGROUND.contains(it.kind());
+    // A store inside the box of its owner needs no arrow from it.
+    Stream<Connection> drawn =
+        connections.stream().filter(it -> !it.source().equals(ownerIdsByStore.get(it.target())));
+    return Grouping.by(drawn, it -> List.of(it.source(), boxOf.apply(it), isBackground.test(it)))
+        .map(
+            it ->
                 new Arrow(
-                    arrowConnections.get(0).source(),
-                    String.valueOf(key.get(1)),
-                    arrowConnections,
-                    key.contains(true))));
-    return arrows;
+                    it.get(0).source(), boxOf.apply(it.get(0)), it, isBackground.test(it.get(0))))
+        .toList();
   }
 }

@@ -183,10 +183,15 @@ public final class MarkdownReport implements ReportWriter {
         List<String> steps = entry.row().steps();
         for (int i = 0; i < steps.size(); i++) {
           line("  " + (i + 1) + ". " + markdown(steps.get(i)));
-        } int start = out.length(); writeFindings(entry.findings()); out.replace(start, out.length(), out.substring(start).replaceAll("\n(?=.)", "\n  "));
+        }
+        int start = out.length();
+        writeFindings(entry.findings());
+        out.replace(start, out.length(), out.substring(start).replaceAll("\n(?=.)", "\n  "));
       }
       if (entries.size() > DETAILS_MAX) {
-        line("- and " + (entries.size() - DETAILS_MAX) + " more"); writeFindings(entries.stream().skip(DETAILS_MAX).flatMap(it -> it.findings().stream()).toList());
+        line("- and " + (entries.size() - DETAILS_MAX) + " more");
+        writeFindings(
+            entries.stream().skip(DETAILS_MAX).flatMap(it -> it.findings().stream()).toList());
       }
       String why = section.whyNoneBlocks().map(it -> " " + markdown(it)).orElse("");
       section
@@ -214,9 +219,11 @@ public final class MarkdownReport implements ReportWriter {
       }
     }
 
-    private boolean showsAllRisks() { return risks.areNew() && request.explained(); }
+    private boolean showsAllRisks() {
+      return risks.areNew() && request.explained();
+    }
 
-private void writeRisks() {
+    private void writeRisks() {
       List<RiskRow> shown = risks.shown(showsAllRisks());
       if (shown.isEmpty()) {
         return;

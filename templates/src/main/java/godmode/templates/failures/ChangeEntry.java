@@ -28,23 +28,38 @@ public record ChangeEntry(Consequence row, List<String> details, List<Finding> f
               + other.finding().map(ChangeEntry::tag).orElse(""));
     }
     Consequence worst = problem.worst();
-List<Finding> findings = new ArrayList<>();
-for (Finding finding : problem.findings()) {
-// A finding may fail the check, so only an entry that is a finding itself can stand for it.
-if (worst.finding().isPresent() &&  worst.environments().containsAll(finding.environments())) { details.add(advice(finding.remedy()) + tag(finding)); } else { findings.add(finding); } }
-    boolean isOfStore = worst.kind() == Kind.WORSE_FOR_STORE; if (!worst.isAccepted() && (!isOfStore || problem.findings().isEmpty())) { problem.risks().stream().filter(it -> !it.components().stream().allMatch(problem::hasFindingIn))
+    List<Finding> findings = new ArrayList<>();
+    for (Finding finding : problem.findings()) {
+      // A finding may fail the check, so only an entry that is a finding itself can stand for it.
+      if (worst.finding().isPresent() && worst.environments().containsAll(finding.environments())) {
+        details.add(advice(finding.remedy()) + tag(finding));
+      } else {
+        findings.add(finding);
+      }
+    }
+    boolean isOfStore = worst.kind() == Kind.WORSE_FOR_STORE;
+    if (!worst.isAccepted() && (!isOfStore || problem.findings().isEmpty())) {
+      problem.risks().stream()
+          .filter(it -> !it.components().stream().allMatch(problem::hasFindingIn))
           .map(it -> advice(it.fix()))
           .distinct()
           // The fix of the greatest risk of a store undoes the change, and so its other risks, too.
           .limit(isOfStore ? 1 : Long.MAX_VALUE)
           .forEach(details::add);
     }
-    return new ChangeEntry(worst, details, findings); }
+    return new ChangeEntry(worst, details, findings);
+  }
 
-private static String advice(Fix fix) { return "Fix: " + fix.action() + (fix.steps().isEmpty() ? "" : " A running system needs the steps in --explain."); }
+  private static String advice(Fix fix) {
+    return "Fix: "
+        + fix.action()
+        + (fix.steps().isEmpty() ? "" : " A running system needs the steps in --explain.");
+  }
 
-/** Whether a report must show it, however many entries there are. */
-public boolean hasFinding() { return row.finding().isPresent() || !findings.isEmpty(); }
+  /** Whether a report must show it, however many entries there are. */
+  public boolean hasFinding() {
+    return row.finding().isPresent() || !findings.isEmpty();
+  }
 
   public String label() {
     Optional<String> severity = row.finding().map(it -> it.severity().word());

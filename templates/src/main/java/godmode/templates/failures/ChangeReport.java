@@ -1,6 +1,5 @@
 package godmode.templates.failures;
 
-import godmode.core.judgment.risk.Risk;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.UnreadInput;
 import godmode.core.facts.vocabulary.Grouping;
@@ -12,6 +11,7 @@ import godmode.core.judgment.change.Problem;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.Review;
+import godmode.core.judgment.risk.Risk;
 import godmode.templates.ValueFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,23 +58,38 @@ public final class ChangeReport {
     findings.removeIf(Finding::isAboutChange);
     this.problems =
         request.explained()
-            ? table.rows().stream().map(it -> new Problem(List.of(it), List.of(), List.of())).toList()
+            ? table.rows().stream()
+                .map(it -> new Problem(List.of(it), List.of(), List.of()))
+                .toList()
             : Problem.allOf(table.rows(), List.of(), findings);
     problems.forEach(it -> findings.removeAll(it.findings()));
   }
 
-public List<ChangeEntry> entries() { return problems.stream().map(ChangeEntry::of).toList(); }
+  public List<ChangeEntry> entries() {
+    return problems.stream().map(ChangeEntry::of).toList();
+  }
 
-List<Risk> newRisks() { return table.risks(); }
+  List<Risk> newRisks() {
+    return table.risks();
+  }
 
-/** Those of the risks that no entry about the change explains, each with its findings. */
-public List<RiskRow> rowsOf(List<Risk> risks, List<Finding> printedFindings) {
-return Problem.allOf(request.explained() ? List.of() : table.rows(), risks, printedFindings).stream().filter(it -> !it.isOfChange()).map(it -> row(it.risks().get(0), it.findings())).toList(); }
+  /** Those of the risks that no entry about the change explains, each with its findings. */
+  public List<RiskRow> rowsOf(List<Risk> risks, List<Finding> printedFindings) {
+    return Problem.allOf(request.explained() ? List.of() : table.rows(), risks, printedFindings)
+        .stream()
+        .filter(it -> !it.isOfChange())
+        .map(it -> row(it.risks().get(0), it.findings()))
+        .toList();
+  }
 
-private RiskRow row(Risk risk, List<Finding> own) { return new RiskRow(risk, ChangeEntry.where(table.environmentsOf(risk)), own); }
+  private RiskRow row(Risk risk, List<Finding> own) {
+    return new RiskRow(risk, ChangeEntry.where(table.environmentsOf(risk)), own);
+  }
 
-/** The index of the entry that has the cause of a finding, or -1. */
-public int entryOf(Finding finding) { return problems.stream().map(it -> it.includes(finding)).toList().indexOf(true); }
+  /** The index of the entry that has the cause of a finding, or -1. */
+  public int entryOf(Finding finding) {
+    return problems.stream().map(it -> it.includes(finding)).toList().indexOf(true);
+  }
 
   public List<Section> sections() {
     return Grouping.by(entries().stream(), it -> it.row().kind().isOfApplying())

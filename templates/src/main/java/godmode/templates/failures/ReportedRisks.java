@@ -1,7 +1,5 @@
 package godmode.templates.failures;
 
-import java.util.Optional;
-import godmode.core.judgment.change.ChangeTable;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.report.ReviewSection;
 import godmode.core.judgment.review.Finding;
@@ -9,6 +7,7 @@ import godmode.core.judgment.review.Review;
 import godmode.core.judgment.risk.Risk;
 import godmode.templates.ValueFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -35,12 +34,15 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew, Li
   public static ReportedRisks of(
       Review review, ReportRequest request, Supplier<ShownSystem> system) {
     ChangeReport changes = new ChangeReport(review, request);
-List<Finding> printed = request.isWhole() || request.asksFor(ReviewSection.VALIDATE) ? request.gate().newFindings(review.findings()) : List.of();
-boolean areNew = request.changes().isPresent();
-Optional<ShownSystem> shown = areNew ? Optional.empty() : Optional.of(system.get());
-List<Risk> all = shown.map(it -> it.analysis().risks()).orElseGet(changes::newRisks);
-String title = shown.map(it -> it.titled("Fix first")).orElse("New risks");
-return new ReportedRisks(title, changes.rowsOf(all, printed), areNew, all);
+    List<Finding> printed =
+        request.isWhole() || request.asksFor(ReviewSection.VALIDATE)
+            ? request.gate().newFindings(review.findings())
+            : List.of();
+    boolean areNew = request.changes().isPresent();
+    Optional<ShownSystem> shown = areNew ? Optional.empty() : Optional.of(system.get());
+    List<Risk> all = shown.map(it -> it.analysis().risks()).orElseGet(changes::newRisks);
+    String title = shown.map(it -> it.titled("Fix first")).orElse("New risks");
+    return new ReportedRisks(title, changes.rowsOf(all, printed), areNew, all);
   }
 
   /** Returns the greatest risks without unlikely outages, or all if the report is complete. */
@@ -48,10 +50,9 @@ return new ReportedRisks(title, changes.rowsOf(all, printed), areNew, all);
     return complete
         ? rows
         : rows.stream()
-            .filter(
-                row -> row.risk().damage() != Risk.Damage.UNLIKELY_OUTAGE )
-// A report on a change lists its findings first, so these need no rank.
-.filter(row -> !(areNew && row.isCovered()))
+            .filter(row -> row.risk().damage() != Risk.Damage.UNLIKELY_OUTAGE)
+            // A report on a change lists its findings first, so these need no rank.
+            .filter(row -> !(areNew && row.isCovered()))
             .limit(SHOWN_MAX)
             .toList();
   }
@@ -71,11 +72,13 @@ return new ReportedRisks(title, changes.rowsOf(all, printed), areNew, all);
 
   public ReportedRisks withoutFindings() {
     return new ReportedRisks(
-        title,
-        rows.stream().map(RiskRow::withoutFindings).toList(),
-        areNew,
-        all);
+        title, rows.stream().map(RiskRow::withoutFindings).toList(), areNew, all);
   }
 
-private static boolean losesData(Risk risk) { return switch (risk.damage()) { case ALL_DATA, NO_RESTORE, RECENT_DATA, LOST_MESSAGES -> true; default -> false; }; }
+  private static boolean losesData(Risk risk) {
+    return switch (risk.damage()) {
+      case ALL_DATA, NO_RESTORE, RECENT_DATA, LOST_MESSAGES -> true;
+      default -> false;
+    };
+  }
 }

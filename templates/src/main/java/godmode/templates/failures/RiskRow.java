@@ -2,9 +2,7 @@ package godmode.templates.failures;
 
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.facts.fact.SourceLocation;
-import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.review.Finding;
-import godmode.core.judgment.review.Review;
 import godmode.core.judgment.risk.Risk;
 import godmode.core.judgment.risk.RiskCause;
 import java.util.List;
@@ -17,9 +15,6 @@ import java.util.Optional;
  * @param findings the findings of the same report that have its cause
  */
 public record RiskRow(Risk risk, String where, List<Finding> findings) {
-  
-
-  
 
   /** Whether each of its components has a finding, so that the findings have its whole fix. */
   public boolean isCovered() {
@@ -51,10 +46,4 @@ public record RiskRow(Risk risk, String where, List<Finding> findings) {
     Fix fix = risk.fix();
     return fix.action() + (fix.steps().isEmpty() ? "" : "†");
   }
-
-  
-
-
-
-  
 }

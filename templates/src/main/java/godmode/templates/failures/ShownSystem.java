@@ -1,7 +1,6 @@
 package godmode.templates.failures;
 
 import godmode.core.analysis.failure.Fault;
-import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.risk.SystemAnalysis;
 import java.util.List;
@@ -23,8 +22,6 @@ public record ShownSystem(SystemAnalysis analysis, boolean isOnly) {
     return new ShownSystem(
         SystemAnalysis.of(review.shownDesign(), review), review.designs().size() == 1);
   }
-
-  
 
   /** Its message paths, the most important first. */
   public List<DeliveryRow> deliveries() {

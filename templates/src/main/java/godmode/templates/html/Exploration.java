@@ -1,17 +1,16 @@
 package godmode.templates.html;
 
-import godmode.templates.failures.ChangeReport;
-import godmode.core.judgment.review.Finding;
 import godmode.core.analysis.failure.Fault;
 import godmode.core.analysis.failure.FaultWords;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.facts.fact.Ground;
-import godmode.core.judgment.change.ChangeTable;
 import godmode.core.judgment.report.ReportRequest;
+import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.risk.Risk;
 import godmode.core.judgment.risk.SystemAnalysis;
 import godmode.templates.ValueFormat;
+import godmode.templates.failures.ChangeReport;
 import godmode.templates.failures.DeliveryRow;
 import godmode.templates.failures.RiskRow;
 import godmode.templates.failures.ShownSystem;
@@ -119,11 +118,18 @@ public record Exploration(
       Review review,
       List<SystemAnalysis> allDeployments,
       NodeKeys keys,
-      List<FindingCard> findings, ChangeReport changes, ReportRequest request) {
+      List<FindingCard> findings,
+      ChangeReport changes,
+      ReportRequest request) {
     List<SystemAnalysis> explored = explorable(allDeployments);
     CitedLines citedLines = new CitedLines(request.sources());
     List<RiskList> risks = new ArrayList<>();
-    List<Finding> printed = findings.stream().flatMap(it -> it.group().findings().stream()).toList(); List<List<RiskRow>> shownRisks = allDeployments.stream().map(it -> changes.rowsOf(shownRisks(it, request), printed)).toList();
+    List<Finding> printed =
+        findings.stream().flatMap(it -> it.group().findings().stream()).toList();
+    List<List<RiskRow>> shownRisks =
+        allDeployments.stream()
+            .map(it -> changes.rowsOf(shownRisks(it, request), printed))
+            .toList();
     for (int i = 0; i < allDeployments.size(); i++) {
       List<RiskCard> cards = new ArrayList<>();
       for (RiskRow row : shownRisks.get(i)) {
@@ -204,8 +210,7 @@ public record Exploration(
   }
 
   /** With {@code --since}, only the new ones. */
-  private static List<Risk> shownRisks(
-      SystemAnalysis analysis,  ReportRequest request) {
+  private static List<Risk> shownRisks(SystemAnalysis analysis, ReportRequest request) {
     if (request.changes().isEmpty()) {
       return analysis.risks();
     }
@@ -213,7 +218,6 @@ public record Exploration(
         .filter(it -> it.environment().equals(analysis.environment()))
         .flatMap(it -> it.newRisks().stream())
         .filter(Risk::isEstablished)
-        
         .toList();
   }
 
@@ -252,7 +256,8 @@ public record Exploration(
 
   private static RiskCard card(
       RiskRow row, Named node, int deployment, List<FindingCard> findings, CitedLines lines) {
-    Risk risk = row.risk(); List<FindingCard> own =
+    Risk risk = row.risk();
+    List<FindingCard> own =
         findings.stream()
             .filter(it -> it.group().findings().stream().anyMatch(row.findings()::contains))
             .toList();

@@ -97,7 +97,8 @@ public record HtmlPageModel(
     Map<String, ComponentCard> cards = new LinkedHashMap<>();
     ComponentCard.all(review, findings, keys).forEach(it -> cards.put(it.key(), it));
     diagram.further().forEach(it -> cards.put(it.key(), it));
-    ChangeReport changes = new ChangeReport(review, request); return new HtmlPageModel(
+    ChangeReport changes = new ChangeReport(review, request);
+    return new HtmlPageModel(
         review.system(),
         topology.classification().kind().toString(),
         topology.classification().because(),
@@ -188,6 +189,10 @@ public record HtmlPageModel(
     return List.copyOf(cards.values());
   }
 
-/** The cards that stand in an entry about the change, or for -1 in no entry at all. */
-public List<FindingCard> findingsOf(int entry) { return findings.stream().filter(it -> changes.entryOf(it.group().first()) == entry && !exploration.ranks(it)).toList(); }
+  /** The cards that stand in an entry about the change, or for -1 in no entry at all. */
+  public List<FindingCard> findingsOf(int entry) {
+    return findings.stream()
+        .filter(it -> changes.entryOf(it.group().first()) == entry && !exploration.ranks(it))
+        .toList();
+  }
 }

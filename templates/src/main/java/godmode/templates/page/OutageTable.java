@@ -6,6 +6,7 @@ import godmode.core.analysis.function.FunctionBehavior;
 import godmode.core.analysis.function.UserFunction;
 import godmode.core.analysis.impact.Impact;
 import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.wording.ImpactWords;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,14 +69,13 @@ final class OutageTable {
   OutageTable(PageContext context) {
     this.context = context.naming(NAMES_MAX);
     this.functions = context.functions();
-    Map<List<String>, List<String>> idsByCells = new LinkedHashMap<>();
-    functions.stream()
-        .flatMap(it -> context.needs(it).stream())
-        .map(ComponentNeed::component)
-        .distinct()
-        .forEach(id -> idsByCells.computeIfAbsent(cells(id), unused -> new ArrayList<>()).add(id));
+    Stream<String> ids =
+        functions.stream()
+            .flatMap(it -> context.needs(it).stream())
+            .map(ComponentNeed::component)
+            .distinct();
     this.componentGroups =
-        idsByCells.values().stream()
+        Grouping.by(ids, this::cells)
             .sorted(Comparator.comparingInt(group -> -harm(group.get(0))))
             .toList();
   }

@@ -6,15 +6,15 @@ import godmode.core.analysis.function.FunctionBehavior;
 import godmode.core.analysis.impact.Impact;
 import godmode.core.analysis.recovery.StoreRecovery;
 import godmode.core.facts.resource.Precaution;
+import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.risk.Risk;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -140,25 +140,16 @@ final class Summary {
 
   /** The components whose outage certainly stops the most functions. */
   private Optional<Statement> widestOutage() {
-    Map<List<String>, List<String>> componentsByStoppedFunctions = new LinkedHashMap<>();
-    page.functions().stream()
-        .flatMap(it -> page.needs(it).stream())
-        .map(ComponentNeed::component)
-        .distinct()
-        .forEach(
-            id ->
-                componentsByStoppedFunctions
-                    .computeIfAbsent(
-                        stoppedBy(id).stream().map(FunctionBehavior::name).toList(),
-                        unused -> new ArrayList<>())
-                    .add(id));
-    return componentsByStoppedFunctions.entrySet().stream()
+    Function<String, List<String>> stopped =
+        id -> stoppedBy(id).stream().map(FunctionBehavior::name).toList();
+    Stream<ComponentNeed> needs = page.functions().stream().flatMap(it -> page.needs(it).stream());
+    return Grouping.by(needs.map(ComponentNeed::component).distinct(), stopped::apply)
         .filter(
-            it ->
-                it.getKey().size() > 1
-                    || stopsOnlyFunctionWithDependencies(it.getKey(), it.getValue()))
-        .max(Comparator.comparingInt(it -> it.getKey().size()))
-        .map(it -> outage(it.getValue()));
+            ids ->
+                stoppedBy(ids.get(0)).size() > 1
+                    || stopsOnlyFunctionWithDependencies(stopped.apply(ids.get(0)), ids))
+        .max(Comparator.comparingInt(ids -> stoppedBy(ids.get(0)).size()))
+        .map(this::outage);
   }
 
   /**

@@ -6,16 +6,17 @@ import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.FunctionBehavior;
 import godmode.core.analysis.function.TradeOff;
 import godmode.core.facts.vocabulary.ComponentType;
+import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -221,16 +222,10 @@ final class TradeOffs {
   }
 
   private Sentence appendFunctionsAndProof(Sentence sentence, List<FunctionBehavior> functions) {
-    Map<List<Object>, List<FunctionBehavior>> functionsByProof = new LinkedHashMap<>();
-    for (FunctionBehavior function : functions) {
-      List<ComponentNeed> proof = provingNeeds(function);
-      functionsByProof
-          .computeIfAbsent(
-              List.of(components(proof), proof.get(0).extent()), unused -> new ArrayList<>())
-          .add(function);
-    }
+    Function<FunctionBehavior, Object> byProof =
+        it -> List.of(components(provingNeeds(it)), provingNeeds(it).get(0).extent());
     String separator = ": ";
-    for (List<FunctionBehavior> group : functionsByProof.values()) {
+    for (List<FunctionBehavior> group : Grouping.by(functions.stream(), byProof).toList()) {
       List<ComponentNeed> proof = provingNeeds(group.get(0));
       sentence.text(separator + names(group, "and") + " without ").names(components(proof), "or");
       // The extent says how many requests fail, so it applies only if they wait.

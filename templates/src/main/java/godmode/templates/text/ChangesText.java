@@ -31,11 +31,16 @@ final class ChangesText {
   private static void printSection(
       ChangeReport.Section section, ReportRequest request, WrappingTextBuilder text) {
     List<ChangeEntry> entries = section.entries();
-    List<String> lastSteps = List.of(); int remarkCount = 0;
-for (ChangeEntry entry : entries) { if (!request.explained() && !entry.hasFinding() && ++remarkCount > REMARKS_MAX) { continue; }
+    List<String> lastSteps = List.of();
+    int remarkCount = 0;
+    for (ChangeEntry entry : entries) {
+      if (!request.explained() && !entry.hasFinding() && ++remarkCount > REMARKS_MAX) {
+        continue;
+      }
       printEntry(entry, text);
       printSteps(entry.row().steps(), lastSteps, text);
-      lastSteps = entry.row().steps(); FindingText.print(entry.findings(), request, text);
+      lastSteps = entry.row().steps();
+      FindingText.print(entry.findings(), request, text);
     }
     if (remarkCount > REMARKS_MAX) {
       text.paragraph(

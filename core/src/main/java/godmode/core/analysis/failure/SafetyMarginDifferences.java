@@ -86,6 +86,15 @@ final class SafetyMarginDifferences {
     return number + " " + (number == 1 ? singular : plural);
   }
 
+  static BiFunction<Integer, Integer, DifferenceClause> keeps(String data) {
+    return (was, now) ->
+        versus("keeps " + count(now, "copy", "copies") + " of " + data, "it kept " + was);
+  }
+
+  private static BiFunction<Integer, Integer, DifferenceClause> has(String noun) {
+    return (was, now) -> versus("has " + count(now, noun, noun + "s"), "it had " + was);
+  }
+
   private void compareSizes() {
     Optional<StoreDifference> tolerated =
         moreIsBetter(
@@ -96,16 +105,9 @@ final class SafetyMarginDifferences {
                     "tolerates " + count(now, "failed member", "failed members"),
                     "it tolerated " + was));
     Optional<StoreDifference> copies =
-        moreIsBetter(
-            "copies",
-            it -> it.replication().copies(),
-            (was, now) ->
-                versus("keeps " + count(now, "copy", "copies") + " of its data", "it kept " + was));
+        moreIsBetter("copies", it -> it.replication().copies(), keeps("its data"));
     Optional<StoreDifference> members =
-        moreIsBetter(
-            "members",
-            StoreAnalysis::members,
-            (was, now) -> versus("has " + count(now, "member", "members"), "it had " + was));
+        moreIsBetter("members", StoreAnalysis::members, has("member"));
     tolerated.ifPresent(differences::add);
     boolean everyMemberHasCopy =
         store.after().members().value().equals(store.after().replication().copies().value());
@@ -118,10 +120,7 @@ final class SafetyMarginDifferences {
     }
     // A change of the voters alone is reported only if nothing above explains it.
     if (tolerated.isEmpty() && members.isEmpty()) {
-      moreIsBetter(
-              "voters",
-              SafetyMarginDifferences::listedVoters,
-              (was, now) -> versus("has " + count(now, "voter", "voters"), "it had " + was))
+      moreIsBetter("voters", SafetyMarginDifferences::listedVoters, has("voter"))
           .map(difference -> isResizeWithoutEffect() ? difference.as(NEUTRAL) : difference)
           .ifPresent(differences::add);
     }
@@ -317,10 +316,7 @@ final class SafetyMarginDifferences {
           moreIsBetter(
               "topic " + topic.id(),
               it -> DerivedValue.of(topicIn.apply(it).fact(Attributes.REPLICATION_FACTOR)),
-              (was, now) ->
-                  versus(
-                      "keeps " + count(now, "copy", "copies") + " of " + topic.id(),
-                      "it kept " + was));
+              keeps(topic.id()));
       DerivedValue<Integer> spareBefore = spareCopies(earlierTopic, store.before());
       DerivedValue<Integer> spareAfter = spareCopies(topic, store.after());
       // A change of the broker's defaults is reported for the broker, not for each topic.

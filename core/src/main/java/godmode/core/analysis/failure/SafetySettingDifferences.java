@@ -216,9 +216,7 @@ final class SafetySettingDifferences {
         factor.name(),
         it -> it.facts().least(factor),
         Comparator.<Integer>naturalOrder(),
-        (was, now) ->
-            versus(
-                "keeps " + count(now, "copy", "copies") + " of its " + dataName, "it kept " + was));
+        SafetyMarginDifferences.keeps("its " + dataName));
   }
 
   /**

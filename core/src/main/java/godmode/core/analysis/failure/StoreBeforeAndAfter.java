@@ -114,12 +114,11 @@ record StoreBeforeAndAfter(StoreAnalysis before, StoreAnalysis after) {
     List<Candidate> unmatchedAfter = candidates(differing(after, before));
     List<StoreBeforeAndAfter> pairs = new ArrayList<>();
     for (Function<Candidate, List<?>> identity : IDENTITIES) {
-      Map<List<?>, List<Candidate>> beforeByIdentity = new LinkedHashMap<>();
-      unmatchedBefore.forEach(
-          it ->
-              beforeByIdentity
-                  .computeIfAbsent(identity.apply(it), unused -> new ArrayList<>())
-                  .add(it));
+      Map<List<?>, List<Candidate>> beforeByIdentity =
+          unmatchedBefore.stream()
+              .collect(
+                  Collectors.groupingBy(
+                      identity, LinkedHashMap::new, Collectors.toCollection(ArrayList::new)));
       List<Candidate> stillUnmatched = new ArrayList<>();
       for (Candidate afterCandidate : unmatchedAfter) {
         Optional<Candidate> beforeCandidate =

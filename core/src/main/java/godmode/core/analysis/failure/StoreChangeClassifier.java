@@ -166,14 +166,12 @@ final class StoreChangeClassifier {
     List<StoreDifference> protections = safeguards.protections();
     boolean isTraded = !protections.isEmpty() && addTradeIfAny(protections.get(0));
     addOutcomeChanges(protections.isEmpty());
-    concat(
-            protections.stream()
-                // A trade already reports the protections that changed in its direction.
-                .filter(it -> !isTraded || it.direction() != protections.get(0).direction())
-                .toList(),
-            margins,
-            safeguards.others())
+    protections.stream()
+        // A trade already reports the protections that changed in its direction.
+        .filter(it -> !isTraded || it.direction() != protections.get(0).direction())
         .forEach(this::addMargin);
+    margins.forEach(this::addMargin);
+    safeguards.others().forEach(this::addMargin);
     // What became known or unknown is news only if nothing definite changed.
     if (changes.isEmpty()) {
       unknowns.forEach(it -> add(it, /* withCause= */ true));
@@ -276,8 +274,11 @@ final class StoreChangeClassifier {
       }
     }
     List<StoreDifference> losses = OutcomeDifferences.ofLoss(others);
-    for (StoreDifference difference :
-        concat(OutcomeDifferences.ofWrites(others), losses, OutcomeDifferences.ofReads(others))) {
+    List<StoreDifference> outcomes = new ArrayList<>(OutcomeDifferences.ofWrites(others));
+    outcomes.addAll(losses);
+    outcomes.addAll(OutcomeDifferences.ofReads(others));
+    outcomes.addAll(NewlyBadOutcomes.of(store));
+    for (StoreDifference difference : outcomes) {
       if (difference.direction() == NEUTRAL) {
         // The outcome became known or unknown, so it has no direction.
         unknowns.add(difference);
@@ -288,13 +289,7 @@ final class StoreChangeClassifier {
             /* withCause= */ true);
       }
     }
-    for (StoreDifference difference : NewlyBadOutcomes.of(store)) {
-      if (difference.direction() == NEUTRAL) {
-        unknowns.add(difference);
-      } else {
-        add(difference, /* withCause= */ true);
-      }
-    }
+
     // These margins would only repeat an outcome: the tolerated failures that of a lost member, and
     // the storage that of a restart.
     for (Shift shift : shifts) {
@@ -321,11 +316,6 @@ final class StoreChangeClassifier {
         && stops.loss() == Loss.NONE
         && failsOver.writes() == Writes.CONTINUE
         && failsOver.loss() == Loss.RECENT;
-  }
-
-  private static List<StoreDifference> concat(
-      List<StoreDifference> first, List<StoreDifference> second, List<StoreDifference> third) {
-    return Stream.of(first, second, third).flatMap(List::stream).toList();
   }
 
   private void addMargin(StoreDifference difference) {

@@ -199,27 +199,36 @@ final class AbandonedStorage {
     // The topic identifies the result across runs.
     String topic = storage.id().name();
     boolean isKept = fate.outcome() == Deletion.Outcome.KEPT;
-boolean isEmptied = isAbandoned && !mayBeFilled;
-List<?> emptyStart = isEmptied ? List.of(store, replacement.map(Resource::label)) : List.of();
-if (fate.outcome() == Deletion.Outcome.DELETED) {
-String statement = "applying this deletes " + storage.label() + " with its data";
-String message = Sentences.because(statement + (isEmptied ? ", and " + startsEmpty : ""), fate.because());
-List<?> values = List.of(storage.label(), emptyStart, fate.because());
-verdicts.add(Effect.DESTROYS, fate.isCertain(), topic, values, message, steps, evidence, former);
-} else if (fate.outcome() == Deletion.Outcome.REFUSED) {
-String statement = "applying this would delete " + storage.label() + ", which is refused";
-String message = Sentences.because(statement, fate.because());
-List<?> values = List.of(storage.label(), fate.because());
-verdicts.add(Effect.REJECTED, fate.isCertain(), topic, values, message, steps, evidence, former);
-} else if (isEmptied) {
-String message = startsEmpty + (isKept ? "; its data stays in " : "; its data was in ") + storage.label();
-List<?> values = List.of(storage.label(), emptyStart, isKept);
-boolean isCertain = true;
-verdicts.add(Effect.STARTS_EMPTY, isCertain, topic, values, message, steps, evidence, former);
-} else if (isAbandoned) {
-verdicts.cannotJudge("it moves from %s to %s, whose contents the files do not show".formatted(storage.label(), replacement.orElseThrow().label()), citedLocation);
-} else if (!isKept) {
-verdicts.cannotJudge(Sentences.because(storage.label() + " is removed, and may be deleted", fate.because()), citedLocation);
-}
+    boolean isEmptied = isAbandoned && !mayBeFilled;
+    List<?> emptyStart = isEmptied ? List.of(store, replacement.map(Resource::label)) : List.of();
+    if (fate.outcome() == Deletion.Outcome.DELETED) {
+      String statement = "applying this deletes " + storage.label() + " with its data";
+      String message =
+          Sentences.because(statement + (isEmptied ? ", and " + startsEmpty : ""), fate.because());
+      List<?> values = List.of(storage.label(), emptyStart, fate.because());
+      verdicts.add(
+          Effect.DESTROYS, fate.isCertain(), topic, values, message, steps, evidence, former);
+    } else if (fate.outcome() == Deletion.Outcome.REFUSED) {
+      String statement = "applying this would delete " + storage.label() + ", which is refused";
+      String message = Sentences.because(statement, fate.because());
+      List<?> values = List.of(storage.label(), fate.because());
+      verdicts.add(
+          Effect.REJECTED, fate.isCertain(), topic, values, message, steps, evidence, former);
+    } else if (isEmptied) {
+      String message =
+          startsEmpty + (isKept ? "; its data stays in " : "; its data was in ") + storage.label();
+      List<?> values = List.of(storage.label(), emptyStart, isKept);
+      boolean isCertain = true;
+      verdicts.add(Effect.STARTS_EMPTY, isCertain, topic, values, message, steps, evidence, former);
+    } else if (isAbandoned) {
+      verdicts.cannotJudge(
+          "it moves from %s to %s, whose contents the files do not show"
+              .formatted(storage.label(), replacement.orElseThrow().label()),
+          citedLocation);
+    } else if (!isKept) {
+      verdicts.cannotJudge(
+          Sentences.because(storage.label() + " is removed, and may be deleted", fate.because()),
+          citedLocation);
+    }
   }
 }

@@ -172,6 +172,10 @@ record FieldChange(
         : "changing " + field + " from " + before.shown() + " to " + after.shown();
   }
 
-/** The two values, as far as reports may show them. */
-List<?> shownValues() { return after.shown().isEmpty() ? List.of(before.equals(FieldValue.UNSET), after.equals(FieldValue.UNSET)) : List.of(before.shown(), after.shown()); }
+  /** The two values, as far as reports may show them. */
+  List<?> shownValues() {
+    return after.shown().isEmpty()
+        ? List.of(before.equals(FieldValue.UNSET), after.equals(FieldValue.UNSET))
+        : List.of(before.shown(), after.shown());
+  }
 }

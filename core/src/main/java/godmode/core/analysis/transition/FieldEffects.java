@@ -61,12 +61,18 @@ record FieldEffects(Verdicts verdicts) {
               cause + " replaces " + resourceLabel + " in some cases", change.at());
       case UNKNOWN ->
           verdicts.cannotJudge(Sentences.because(cause, change.rule().because()), change.at());
-      case REJECT -> add(Effect.REJECTED, change, resourceLabel, change.phraseOf(resourceLabel) + " is refused");
+      case REJECT ->
+          add(
+              Effect.REJECTED,
+              change,
+              resourceLabel,
+              change.phraseOf(resourceLabel) + " is refused");
       case INTERRUPT ->
           add(Effect.INTERRUPTS, change, storeName, cause + " interrupts writes to " + storeName);
       case START_EMPTY ->
           add(Effect.STARTS_EMPTY, change, storeName, storeName + " starts empty after " + cause);
-      case OVERWRITE -> add(Effect.DESTROYS, change, storeName, storeName + " loses its data after " + cause);
+      case OVERWRITE ->
+          add(Effect.DESTROYS, change, storeName, storeName + " loses its data after " + cause);
     }
   }
 
@@ -74,7 +80,8 @@ record FieldEffects(Verdicts verdicts) {
     verdicts.add(
         effect,
         /* isCertain= */ true,
-        change.name(), List.of(subject, change.shownValues(), change.rule().because()),
+        change.name(),
+        List.of(subject, change.shownValues(), change.rule().because()),
         Sentences.because(statement, change.rule().because()),
         change.rule().steps(),
         List.of(change.at()));
@@ -82,10 +89,23 @@ record FieldEffects(Verdicts verdicts) {
 
   private void replace(FieldChange change, String resourceLabel, Deletion.Fate fate) {
     String replacementClause = change.phrase() + " replaces " + resourceLabel;
-    BiConsumer<Effect, String> report = (effect, result) -> verdicts.add(effect, fate.isCertain(), change.name(), List.of(resourceLabel, change.shownValues(), fate.because()), Sentences.because(replacementClause + result, fate.because()), change.rule().steps(), List.of(change.at()), fate.evidence());
-switch (fate.outcome()) { case DELETED -> report.accept(Effect.DESTROYS, " and deletes its data"); case KEPT -> report.accept(Effect.STARTS_EMPTY, " with an empty one"); case REFUSED -> report.accept(Effect.REJECTED, ", which is refused");
-case UNKNOWN -> verdicts.cannotJudge(Sentences.because(replacementClause, fate.because()), change.at()); }
+    BiConsumer<Effect, String> report =
+        (effect, result) ->
+            verdicts.add(
+                effect,
+                fate.isCertain(),
+                change.name(),
+                List.of(resourceLabel, change.shownValues(), fate.because()),
+                Sentences.because(replacementClause + result, fate.because()),
+                change.rule().steps(),
+                List.of(change.at()),
+                fate.evidence());
+    switch (fate.outcome()) {
+      case DELETED -> report.accept(Effect.DESTROYS, " and deletes its data");
+      case KEPT -> report.accept(Effect.STARTS_EMPTY, " with an empty one");
+      case REFUSED -> report.accept(Effect.REJECTED, ", which is refused");
+      case UNKNOWN ->
+          verdicts.cannotJudge(Sentences.because(replacementClause, fate.because()), change.at());
+    }
   }
-
-
 }

@@ -50,7 +50,8 @@ record FirstVolume(Revision before, Revision after) {
             Effect.STARTS_EMPTY,
             // Other members may fill an empty one, if they are not replaced at the same time.
             /* isCertain= */ store.get().members().is(1),
-            /* topic= */ "data directory", List.of(verdicts.name(), storage.label()),
+            /* topic= */ "data directory",
+            List.of(verdicts.name(), storage.label()),
             "%s starts empty on %s, because its data is somewhere else so far"
                 .formatted(verdicts.name(), storage.label()),
             List.of(),

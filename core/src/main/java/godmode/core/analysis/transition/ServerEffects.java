@@ -288,7 +288,14 @@ final class ServerEffects {
       verdicts.add(
           Effect.STARTS_EMPTY,
           /* isCertain= */ true,
-          /* topic= */ "data directory", List.of(verdicts.name(), storage, oldFolder, folder.value().equals(FieldValue.UNSET) ? change.after().value(Server.DIRECTORY).shown() : folder.value().shown()),
+          /* topic= */ "data directory",
+          List.of(
+              verdicts.name(),
+              storage,
+              oldFolder,
+              folder.value().equals(FieldValue.UNSET)
+                  ? change.after().value(Server.DIRECTORY).shown()
+                  : folder.value().shown()),
           "%s starts empty: it looks for its data in %s, but the data lies in %s of the volume"
               .formatted(verdicts.name(), newLocation, describe(oldFolder)),
           store.map(it -> it.keepOrMove(keep)).orElse(List.of(keep)),
@@ -350,7 +357,8 @@ final class ServerEffects {
                   verdicts.add(
                       effect,
                       rule.isCertain() && rule.provenance().verified(),
-                      rule.topic(), List.of(rule, rule.valuesFrom(placeholders)),
+                      rule.topic(),
+                      List.of(rule, rule.valuesFrom(placeholders)),
                       rule.messageWith(placeholders),
                       stepsOf(rule, placeholders, store),
                       List.of(at)));
@@ -381,7 +389,8 @@ final class ServerEffects {
                 verdicts.add(
                     Effect.DOES_NOT_START,
                     removed.isCertain(),
-                    name, List.of(verdicts.name(), server, option.spelling()),
+                    name,
+                    List.of(verdicts.name(), server, option.spelling()),
                     "%s does not start, because %s no longer has the option %s"
                         .formatted(verdicts.name(), server, option.spelling()),
                     List.of("Remove the option, and look up its replacement in the release notes."),

@@ -22,7 +22,8 @@ public record Transition(
     String component,
     Effect effect,
     boolean isCertain,
-    String topic, List<?> values,
+    String topic,
+    List<?> values,
     String message,
     List<String> steps,
     List<SourceLocation> evidence,
@@ -34,34 +35,21 @@ public record Transition(
   }
 
   public Transition in(Environment newEnvironment) {
-    return new Transition(
-        newEnvironment,
-        component,
-        effect,
-        isCertain,
-        topic, values,
-        message,
-        steps,
-        evidence,
-        formerEvidence);
+    return with(newEnvironment, steps, evidence, formerEvidence);
   }
 
   Transition withSteps(List<String> newSteps) {
-    return new Transition(
-        environment,
-        component,
-        effect,
-        isCertain,
-        topic, values,
-        message,
-        newSteps,
-        evidence,
-        formerEvidence);
+    return with(environment, newSteps, evidence, formerEvidence);
   }
 
   /** The same transition with only these places of the new revision. */
   public Transition citing(List<SourceLocation> places) {
+    return with(environment, steps, places, List.of());
+  }
+
+  private Transition with(
+      Environment where, List<String> how, List<SourceLocation> at, List<SourceLocation> former) {
     return new Transition(
-        environment, component, effect, isCertain, topic, values, message, steps, places, List.of());
+        where, component, effect, isCertain, topic, values, message, how, at, former);
   }
 }

@@ -203,7 +203,9 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
    * finding, so another key would change fingerprints, and what one comment accepts.
    */
   public List<List<Transition>> grouped() {
-    return Grouping.by(found.stream(), it -> List.of(it.component(), it.effect(), it.topic(), it.values())).toList();
+    return Grouping.by(
+            found.stream(), it -> List.of(it.component(), it.effect(), it.topic(), it.values()))
+        .toList();
   }
 
   /** Whether there is nothing to say. */

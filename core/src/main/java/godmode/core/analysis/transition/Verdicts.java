@@ -35,7 +35,8 @@ record Verdicts(Installation subject, List<Transition> transitions, List<Unjudge
   void add(
       Effect effect,
       boolean isCertain,
-      String topic, List<?> values,
+      String topic,
+      List<?> values,
       String message,
       List<String> steps,
       List<SourceLocation> evidence) {
@@ -46,7 +47,8 @@ record Verdicts(Installation subject, List<Transition> transitions, List<Unjudge
   void add(
       Effect effect,
       boolean isCertain,
-      String topic, List<?> values,
+      String topic,
+      List<?> values,
       String message,
       List<String> steps,
       List<SourceLocation> evidence,
@@ -57,7 +59,8 @@ record Verdicts(Installation subject, List<Transition> transitions, List<Unjudge
             subject.component(),
             effect,
             isCertain,
-            topic, values,
+            topic,
+            values,
             message,
             steps,
             cited(evidence),

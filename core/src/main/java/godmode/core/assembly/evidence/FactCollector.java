@@ -7,6 +7,7 @@ import godmode.core.facts.fact.FactOrigin;
 import godmode.core.facts.fact.Facts;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.fact.UnknownCause;
+import godmode.core.facts.vocabulary.Grouping;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -316,18 +317,10 @@ final class FactCollector {
 
   /** For each source, the winning statement of each part about an attribute. */
   Collection<List<Statement>> byPart(Attribute<?> attribute) {
-    Map<Evidence.Source, List<Statement>> bySource = new LinkedHashMap<>();
-    statements.stream()
-        .filter(statement -> statement.value.attribute().equals(attribute))
-        .forEach(
-            statement ->
-                bySource
-                    .computeIfAbsent(statement.source, unused -> new ArrayList<>())
-                    .add(statement));
-    return bySource.entrySet().stream()
-        .map(
-            sourceEntry ->
-                winningStatements(sourceEntry.getValue(), sourceEntry.getKey().platform()))
+    return Grouping.by(
+            statements.stream().filter(it -> it.value.attribute().equals(attribute)),
+            it -> it.source)
+        .map(it -> winningStatements(it, it.get(0).source.platform()))
         .toList();
   }
 

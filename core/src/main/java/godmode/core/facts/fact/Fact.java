@@ -16,7 +16,14 @@ public sealed interface Fact<T> {
   default <R> R match(
       Function<? super Known<T>, ? extends R> known,
       Function<? super Disputed<T>, ? extends R> disputed,
-      Function<? super Unknown<T>, ? extends R> unknown) { if (this instanceof Known<T> it) { return known.apply(it); } else if (this instanceof Disputed<T> it) { return disputed.apply(it); } return unknown.apply((Unknown<T>) this); }
+      Function<? super Unknown<T>, ? extends R> unknown) {
+    if (this instanceof Known<T> it) {
+      return known.apply(it);
+    } else if (this instanceof Disputed<T> it) {
+      return disputed.apply(it);
+    }
+    return unknown.apply((Unknown<T>) this);
+  }
 
   /** The known value, if any. Use it to print or list facts, not to evaluate rules. */
   default Optional<T> value() {
@@ -68,8 +75,6 @@ public sealed interface Fact<T> {
             attribute + " is said to be known, and nothing says why");
       }
     }
-
-    
   }
 
   /**
@@ -84,8 +89,6 @@ public sealed interface Fact<T> {
     public Disputed {
       sides = List.copyOf(sides);
     }
-
-    
   }
 
   /**
@@ -112,8 +115,6 @@ public sealed interface Fact<T> {
     public Unknown(Attribute<T> attribute, String owner, String why) {
       this(attribute, owner, UnknownCause.UNREADABLE, why, List.of());
     }
-
-    
   }
 
   /** Whether it has a value that is more than a vendor's default. */

@@ -6,10 +6,23 @@ import java.util.function.Function;
 /** The source of a fact. */
 public sealed interface FactOrigin {
   /** The confidence that this origin gives. */
-  default Confidence confidence() { return match(declared -> Confidence.CERTAIN, detected -> detected.directness == InferenceLevel.STATED ? Confidence.CERTAIN : Confidence.LIKELY, answered -> Confidence.CERTAIN, vendor -> vendor.verified ? Confidence.LIKELY : Confidence.POSSIBLE); }
+  default Confidence confidence() {
+    return match(
+        declared -> Confidence.CERTAIN,
+        detected ->
+            detected.directness == InferenceLevel.STATED ? Confidence.CERTAIN : Confidence.LIKELY,
+        answered -> Confidence.CERTAIN,
+        vendor -> vendor.verified ? Confidence.LIKELY : Confidence.POSSIBLE);
+  }
 
   /** Its location, if it is in a file of the repository. */
-  default Optional<SourceLocation> place() { return match(declared -> Optional.of(declared.at), detected -> Optional.of(detected.at.cited()), answered -> Optional.empty(), vendor -> Optional.empty()); }
+  default Optional<SourceLocation> place() {
+    return match(
+        declared -> Optional.of(declared.at),
+        detected -> Optional.of(detected.at.cited()),
+        answered -> Optional.empty(),
+        vendor -> Optional.empty());
+  }
 
   /** The template line that prints it, if {@link #place} is in a values file; else that place. */
   default Optional<SourceLocation> placeOfUse() {
@@ -17,25 +30,32 @@ public sealed interface FactOrigin {
   }
 
   /** One or two words for a report: the detector, {@code declared}, {@code vendor default}. */
-  default String label() { return match(declared -> "declared", Detected::detector, answered -> "answered", vendor -> vendor.verified ? "vendor default" : "unverified vendor default"); }
+  default String label() {
+    return match(
+        declared -> "declared",
+        Detected::detector,
+        answered -> "answered",
+        vendor -> vendor.verified ? "vendor default" : "unverified vendor default");
+  }
 
   /** Dispatches on the kind of origin. */
   default <R> R match(
       Function<? super Declared, ? extends R> declared,
       Function<? super Detected, ? extends R> detected,
       Function<? super Answered, ? extends R> answered,
-      Function<? super VendorDefault, ? extends R> vendorDefault) { if (this instanceof Declared it) { return declared.apply(it); } else if (this instanceof Detected it) { return detected.apply(it); } else if (this instanceof Answered it) { return answered.apply(it); } return vendorDefault.apply((VendorDefault) this); }
+      Function<? super VendorDefault, ? extends R> vendorDefault) {
+    if (this instanceof Declared it) {
+      return declared.apply(it);
+    } else if (this instanceof Detected it) {
+      return detected.apply(it);
+    } else if (this instanceof Answered it) {
+      return answered.apply(it);
+    }
+    return vendorDefault.apply((VendorDefault) this);
+  }
 
   /** Declared in the design record. */
-  record Declared(SourceLocation at) implements FactOrigin {
-    
-
-    
-
-    
-
-    
-  }
+  record Declared(SourceLocation at) implements FactOrigin {}
 
   /**
    * A detector read it in the repository.
@@ -58,16 +78,6 @@ public sealed interface FactOrigin {
     public Detected(SourceLocation at, String detector, InferenceLevel directness) {
       this(at, detector, directness, "");
     }
-
-    
-
-    
-
-    
-
-    
-
-    
   }
 
   /**
@@ -75,15 +85,7 @@ public sealed interface FactOrigin {
    *
    * @param question what was answered, such as the path of a decision or a command-line option
    */
-  record Answered(String question) implements FactOrigin {
-    
-
-    
-
-    
-
-    
-  }
+  record Answered(String question) implements FactOrigin {}
 
   /**
    * The vendor's documented default for an unconfigured value.
@@ -92,13 +94,5 @@ public sealed interface FactOrigin {
    * @param source the vendor's documentation
    * @param verified whether the source was checked; an unverified default cannot support an error
    */
-  record VendorDefault(String technology, String source, boolean verified) implements FactOrigin {
-    
-
-    
-
-    
-
-    
-  }
+  record VendorDefault(String technology, String source, boolean verified) implements FactOrigin {}
 }

@@ -69,9 +69,15 @@ public record UpgradeRule(
   }
 
   /** The values of the placeholders that its message has. */
-public List<String> valuesFrom(Map<String, String> placeholders) { return PLACEHOLDER.matcher(message).results().map(it -> fill(it.group(), placeholders)).toList(); }
+  public List<String> valuesFrom(Map<String, String> placeholders) {
+    return PLACEHOLDER
+        .matcher(message)
+        .results()
+        .map(it -> fill(it.group(), placeholders))
+        .toList();
+  }
 
-public List<String> stepsWith(Map<String, String> placeholders, boolean wasTried) {
+  public List<String> stepsWith(Map<String, String> placeholders, boolean wasTried) {
     return (wasTried ? guidance : guidance.withoutProcedures())
         .steps().stream().map(step -> fill(step, placeholders)).toList();
   }

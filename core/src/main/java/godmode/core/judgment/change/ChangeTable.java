@@ -1,6 +1,5 @@
 package godmode.core.judgment.change;
 
-import java.util.LinkedHashMap;
 import godmode.core.analysis.failure.Change;
 import godmode.core.analysis.transition.Transition;
 import godmode.core.analysis.transition.Transitions;
@@ -22,6 +21,7 @@ import godmode.core.judgment.risk.SystemChanges;
 import godmode.core.judgment.risk.SystemChanges.Sentence;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,6 @@ import java.util.stream.Stream;
  * All that differs between two revisions, as one table whose rows know their findings and risks.
  */
 public final class ChangeTable {
-  
 
   private final List<Finding> unmatched;
   private final List<Finding> accepted;
@@ -86,11 +85,14 @@ public final class ChangeTable {
   }
 
   /** The established risks that the change adds, those of the main deployment first. */
-  public List<Risk> risks() { return List.copyOf(risks.keySet());
+  public List<Risk> risks() {
+    return List.copyOf(risks.keySet());
   }
 
   /** The environments in which a risk is new; none if the change does not add it. */
-public List<Environment> environmentsOf(Risk risk) { return risks.getOrDefault(risk, List.of()); }
+  public List<Environment> environmentsOf(Risk risk) {
+    return risks.getOrDefault(risk, List.of());
+  }
 
   private void addTransition(List<Transition> alike) {
     Transition first = alike.get(0);
@@ -189,7 +191,12 @@ public List<Environment> environmentsOf(Risk risk) { return risks.getOrDefault(r
         systems.stream()
             .flatMap(it -> part.apply(it).stream().map(row -> Map.entry(row, it.environment())))
             .filter(it -> it.getKey().isEstablished());
-    Map<T, List<Environment>> shared = new LinkedHashMap<>(); Grouping.by(all, it -> key.apply(it.getKey())).forEach(it -> shared.put(it.get(0).getKey(), Consequence.environments(it, Map.Entry::getValue))); return shared;
+    Map<T, List<Environment>> shared = new LinkedHashMap<>();
+    Grouping.by(all, it -> key.apply(it.getKey()))
+        .forEach(
+            it ->
+                shared.put(it.get(0).getKey(), Consequence.environments(it, Map.Entry::getValue)));
+    return shared;
   }
 
   /** What users lose in development matters only if there is no other deployment. */

@@ -61,9 +61,11 @@ public record Consequence(
   }
 
   /** What users lose is one row for all components that share its risk. */
-boolean concerns(String id) { return kind == Kind.WORSE_FOR_USERS || component.equals(id); }
+  boolean concerns(String id) {
+    return kind == Kind.WORSE_FOR_USERS || component.equals(id);
+  }
 
-Problem.Cause cause() {
+  Problem.Cause cause() {
     return Problem.Cause.of(component, at);
   }
 

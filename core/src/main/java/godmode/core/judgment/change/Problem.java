@@ -38,14 +38,25 @@ public record Problem(List<Consequence> consequences, List<Risk> risks, List<Fin
     return consequences.get(0);
   }
 
-public boolean includes(Finding finding) { return findings.contains(finding) || consequences.stream().anyMatch(it -> it.finding().equals(Optional.of(finding))); }
+  public boolean includes(Finding finding) {
+    return findings.contains(finding)
+        || consequences.stream().anyMatch(it -> it.finding().equals(Optional.of(finding)));
+  }
 
-public boolean hasFindingIn(String component) { return findings.stream().anyMatch(it -> it.component().equals(component)); }
+  public boolean hasFindingIn(String component) {
+    return findings.stream().anyMatch(it -> it.component().equals(component));
+  }
 
-public boolean isOfChange() { return !consequences.isEmpty(); }
+  public boolean isOfChange() {
+    return !consequences.isEmpty();
+  }
 
-  /** One problem for each cause: first those of the rows of a change, and then the risks that these do not explain. Each finding goes to the first problem that has its cause. */
-  public static List<Problem> allOf(List<Consequence> rows, List<Risk> risks, List<Finding> findings) {
+  /**
+   * One problem for each cause: first those of the rows of a change, and then the risks that these
+   * do not explain. Each finding goes to the first problem that has its cause.
+   */
+  public static List<Problem> allOf(
+      List<Consequence> rows, List<Risk> risks, List<Finding> findings) {
     Set<Cause> regressions =
         rows.stream()
             .filter(Problem::isRegression)
@@ -55,12 +66,24 @@ public boolean isOfChange() { return !consequences.isEmpty(); }
     // own.
     Predicate<Consequence> isImplied =
         it -> it.kind() == Kind.EMPTY_START && regressions.contains(it.cause());
-    List<Finding> untold = new ArrayList<>(findings); untold.removeIf(Finding::isAboutChange); List<Problem> problems = new ArrayList<>(); Grouping.by(
+    List<Finding> untold = new ArrayList<>(findings);
+    untold.removeIf(Finding::isAboutChange);
+    List<Problem> problems = new ArrayList<>();
+    Grouping.by(
             rows.stream().sorted(Comparator.comparing(isImplied::test)),
             it -> key(it, isImplied.test(it) ? Kind.WORSE_FOR_STORE : it.kind()))
-        .forEach(it -> problems.add(of(it, it.stream().flatMap(row -> row.risks().stream()).distinct().toList(), untold)));
-List<Finding> told = problems.stream().flatMap(it -> it.findings.stream()).toList(); risks.stream().filter(it -> !isExplained(it, rows, told)).forEach(it -> problems.add(of(List.of(), List.of(it), untold)));
-return problems;
+        .forEach(
+            it ->
+                problems.add(
+                    of(
+                        it,
+                        it.stream().flatMap(row -> row.risks().stream()).distinct().toList(),
+                        untold)));
+    List<Finding> told = problems.stream().flatMap(it -> it.findings.stream()).toList();
+    risks.stream()
+        .filter(it -> !isExplained(it, rows, told))
+        .forEach(it -> problems.add(of(List.of(), List.of(it), untold)));
+    return problems;
   }
 
   private static Object key(Consequence row, Kind kind) {
@@ -72,15 +95,30 @@ return problems;
   }
 
   private static Problem of(List<Consequence> rows, List<Risk> risks, List<Finding> untold) {
-List<Finding> own = untold.stream().filter(it -> rows.isEmpty() || rows.get(0).concerns(it.component())).filter(it -> risks.stream().anyMatch(risk -> risk.tells(it)) || isOnLine(it, rows)).toList();
-untold.removeAll(own);
-return new Problem(rows, risks, own); }
+    List<Finding> own =
+        untold.stream()
+            .filter(it -> rows.isEmpty() || rows.get(0).concerns(it.component()))
+            .filter(it -> risks.stream().anyMatch(risk -> risk.tells(it)) || isOnLine(it, rows))
+            .toList();
+    untold.removeAll(own);
+    return new Problem(rows, risks, own);
+  }
 
-private static boolean isOnLine(Finding finding, List<Consequence> rows) { return rows.stream().anyMatch(it -> it.kind() == Kind.WORSE_FOR_STORE && it.cause().equals(Cause.of(finding))); }
+  private static boolean isOnLine(Finding finding, List<Consequence> rows) {
+    return rows.stream()
+        .anyMatch(it -> it.kind() == Kind.WORSE_FOR_STORE && it.cause().equals(Cause.of(finding)));
+  }
 
-private static boolean isExplained(Risk risk, List<Consequence> rows, List<Finding> told) {
-Object key = ChangeTable.key(risk);
-List<Consequence> causes = rows.stream().filter(row -> row.risks().stream().map(ChangeTable::key).anyMatch(key::equals)).toList();
-List<String> withFinding = told.stream().filter(risk::tells).map(Finding::component).toList();
-return !(causes.isEmpty() && withFinding.isEmpty()) && risk.components().stream().allMatch(id -> withFinding.contains(id) || causes.stream().anyMatch(it -> it.concerns(id))); }
+  private static boolean isExplained(Risk risk, List<Consequence> rows, List<Finding> told) {
+    Object key = ChangeTable.key(risk);
+    List<Consequence> causes =
+        rows.stream()
+            .filter(row -> row.risks().stream().map(ChangeTable::key).anyMatch(key::equals))
+            .toList();
+    List<String> withFinding = told.stream().filter(risk::tells).map(Finding::component).toList();
+    return !(causes.isEmpty() && withFinding.isEmpty())
+        && risk.components().stream()
+            .allMatch(
+                id -> withFinding.contains(id) || causes.stream().anyMatch(it -> it.concerns(id)));
+  }
 }

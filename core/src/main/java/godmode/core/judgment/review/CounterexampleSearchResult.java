@@ -11,12 +11,19 @@ public sealed interface CounterexampleSearchResult {
       Function<? super Found, ? extends R> found,
       Function<? super Exhausted, ? extends R> exhausted,
       Function<? super BudgetSpent, ? extends R> budgetSpent,
-      Function<? super NotModelled, ? extends R> notModelled) { if (this instanceof Found it) { return found.apply(it); } else if (this instanceof Exhausted it) { return exhausted.apply(it); } else if (this instanceof BudgetSpent it) { return budgetSpent.apply(it); } return notModelled.apply((NotModelled) this); }
+      Function<? super NotModelled, ? extends R> notModelled) {
+    if (this instanceof Found it) {
+      return found.apply(it);
+    } else if (this instanceof Exhausted it) {
+      return exhausted.apply(it);
+    } else if (this instanceof BudgetSpent it) {
+      return budgetSpent.apply(it);
+    }
+    return notModelled.apply((NotModelled) this);
+  }
 
   /** A counterexample was found. */
-  record Found(Counterexample counterexample) implements CounterexampleSearchResult {
-    
-  }
+  record Found(Counterexample counterexample) implements CounterexampleSearchResult {}
 
   /**
    * All executions within the bounds were checked without a violation.
@@ -34,8 +41,6 @@ public sealed interface CounterexampleSearchResult {
       bounds = List.copyOf(bounds);
       reached = List.copyOf(reached);
     }
-
-    
   }
 
   /**
@@ -53,12 +58,8 @@ public sealed interface CounterexampleSearchResult {
     public BudgetSpent {
       bounds = List.copyOf(bounds);
     }
-
-    
   }
 
   /** The rule has no model, or a parameter of the design is unknown. */
-  record NotModelled(String why) implements CounterexampleSearchResult {
-    
-  }
+  record NotModelled(String why) implements CounterexampleSearchResult {}
 }

@@ -69,20 +69,9 @@ final class DeploymentFindings {
       return Optional.of(finding);
     }
     return Optional.of(
-        new Finding(
-            finding.rule(),
-            finding.item(),
-            finding.severity(),
-            finding.confidence(),
-            finding.component(),
-            finding.subject(),
-            finding.what(),
-            finding.because(),
+        finding.within(
+            environment,
             violated.remedy(),
-            List.of(environment),
-            finding.supportingFacts().stream().filter(it -> !foreignFacts.contains(it)).toList(),
-            finding.fingerprint(),
-            finding.counterexample(),
-            finding.path()));
+            finding.supportingFacts().stream().filter(it -> !foreignFacts.contains(it)).toList()));
   }
 }

@@ -94,7 +94,8 @@ public record Finding(
 
   /** This finding with its fingerprint. */
   Finding marked(String newFingerprint) {
-    return with(because, environments, supportingFacts, newFingerprint, counterexample);
+    return with(
+        severity, because, remedy, environments, supportingFacts, newFingerprint, counterexample);
   }
 
   /** Whether it holds only in the default environment, so that reports need not name one. */
@@ -105,55 +106,49 @@ public record Finding(
   }
 
   /** This finding, which holds in further environments. */
-  Finding alsoIn(List<Environment> moreEnvironments) {
-    return with(
-        because,
-        Stream.concat(environments.stream(), moreEnvironments.stream())
-            .distinct()
-            .sorted()
-            .toList(),
-        supportingFacts,
-        fingerprint,
-        counterexample);
+  Finding alsoIn(List<Environment> more) {
+    List<Environment> all =
+        Stream.concat(environments.stream(), more.stream()).distinct().sorted().toList();
+    return with(severity, because, remedy, all, supportingFacts, fingerprint, counterexample);
   }
 
   /** This finding with a counterexample. */
   public Finding withCounterexample(Counterexample execution) {
-    return with(because, environments, supportingFacts, fingerprint, Optional.of(execution));
-  }
-
-  /** This finding with other evidence. */
-  Finding restingOn(List<SupportingFact> facts) {
-    return with(because, environments, facts, fingerprint, counterexample);
-  }
-
-  /** This finding with one more sentence in its reason. */
-  Finding explainedFurther(String sentence) {
     return with(
-        because + " " + sentence, environments, supportingFacts, fingerprint, counterexample);
-  }
-
-  /** This finding with a milder severity, and one more sentence that gives the reason. */
-  public Finding lowered(Severity milder, String sentence) {
-    return new Finding(
-        rule,
-        item,
-        milder,
-        confidence,
-        component,
-        subject,
-        what,
-        because + " " + sentence,
+        severity,
+        because,
         remedy,
         environments,
         supportingFacts,
         fingerprint,
-        counterexample,
-        path);
+        Optional.of(execution));
+  }
+
+  /** This finding with other evidence. */
+  Finding restingOn(List<SupportingFact> facts) {
+    return with(severity, because, remedy, environments, facts, fingerprint, counterexample);
+  }
+
+  /** This finding with one more sentence in its reason. */
+  Finding explainedFurther(String sentence) {
+    return lowered(severity, sentence);
+  }
+
+  /** This finding with a milder severity, and one more sentence that gives the reason. */
+  public Finding lowered(Severity milder, String sentence) {
+    String reason = because + " " + sentence;
+    return with(milder, reason, remedy, environments, supportingFacts, fingerprint, counterexample);
+  }
+
+  /** This finding with the fix and the facts of one of its environments. */
+  Finding within(Environment only, Fix fix, List<SupportingFact> facts) {
+    return with(severity, because, fix, List.of(only), facts, fingerprint, counterexample);
   }
 
   private Finding with(
+      Severity newSeverity,
       String reason,
+      Fix fix,
       List<Environment> newEnvironments,
       List<SupportingFact> facts,
       String newFingerprint,
@@ -161,13 +156,13 @@ public record Finding(
     return new Finding(
         rule,
         item,
-        severity,
+        newSeverity,
         confidence,
         component,
         subject,
         what,
         reason,
-        remedy,
+        fix,
         newEnvironments,
         facts,
         newFingerprint,

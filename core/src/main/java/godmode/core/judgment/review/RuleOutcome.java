@@ -20,7 +20,16 @@ public sealed interface RuleOutcome {
       Function<? super Holds, ? extends R> holds,
       Function<? super Violated, ? extends R> violated,
       Function<? super Undecided, ? extends R> undecided,
-      Function<? super NotApplicable, ? extends R> notApplicable) { if (this instanceof Holds it) { return holds.apply(it); } else if (this instanceof Violated it) { return violated.apply(it); } else if (this instanceof Undecided it) { return undecided.apply(it); } return notApplicable.apply((NotApplicable) this); }
+      Function<? super NotApplicable, ? extends R> notApplicable) {
+    if (this instanceof Holds it) {
+      return holds.apply(it);
+    } else if (this instanceof Violated it) {
+      return violated.apply(it);
+    } else if (this instanceof Undecided it) {
+      return undecided.apply(it);
+    }
+    return notApplicable.apply((NotApplicable) this);
+  }
 
   /**
    * The subject passes the rule.
@@ -80,8 +89,6 @@ public sealed interface RuleOutcome {
     public Holds {
       grounds = List.copyOf(grounds);
     }
-
-    
   }
 
   /**
@@ -124,8 +131,6 @@ public sealed interface RuleOutcome {
         List<SupportingFact> newGrounds, List<CodeFlowStep> newPath, List<String> newAssumptions) {
       return new Violated(severity, what, because, remedy, newGrounds, newPath, newAssumptions);
     }
-
-    
   }
 
   /** Facts are missing. */
@@ -138,14 +143,10 @@ public sealed interface RuleOutcome {
     public boolean waitsForDecision() {
       return missing.stream().anyMatch(gap -> gap.attribute().isDecision());
     }
-
-    
   }
 
   /** The hazard cannot exist here, and why. */
-  record NotApplicable(String because) implements RuleOutcome {
-    
-  }
+  record NotApplicable(String because) implements RuleOutcome {}
 
   /** This outcome with facts to point at, before those that it has. */
   default RuleOutcome withEvidence(List<SupportingFact> leadingFacts) {

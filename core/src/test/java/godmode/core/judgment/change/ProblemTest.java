@@ -62,7 +62,9 @@ class ProblemTest {
         "db",
         effect,
         true,
-        "volume", List.of(line), "same words",
+        "volume",
+        List.of(line),
+        "same words",
         List.of("Copy."),
         at(line, 9),
         List.of());
@@ -73,7 +75,9 @@ class ProblemTest {
     List<Finding> findings = new ArrayList<>(ChangeFindings.regressions(changes, Severity.ERROR));
     findings.addAll(ChangeFindings.dangers(transitions, Severity.WARNING));
     return Problem.allOf(
-        new ChangeTable(changes, transitions, List.of(), findings, List.of()).rows(), List.of(), List.of());
+        new ChangeTable(changes, transitions, List.of(), findings, List.of()).rows(),
+        List.of(),
+        List.of());
   }
 
   private static List<Kind> kinds(Problem problem) {
@@ -151,10 +155,24 @@ class ProblemTest {
         .isEqualTo("8ea96393e53a3c3d");
   }
 
-@Test void transitions_are_joined_by_values_and_not_by_words() {
-Transition first = transition(Effect.REJECTED, 4);
-Transition reworded = new Transition(STAGING, "db", Effect.REJECTED, true, "volume", first.values(), "other words", List.of(), at(9, 1), List.of());
-Transition other = transition(Effect.REJECTED, 8);
+  @Test
+  void transitions_are_joined_by_values_and_not_by_words() {
+    Transition first = transition(Effect.REJECTED, 4);
+    Transition reworded =
+        new Transition(
+            STAGING,
+            "db",
+            Effect.REJECTED,
+            true,
+            "volume",
+            first.values(),
+            "other words",
+            List.of(),
+            at(9, 1),
+            List.of());
+    Transition other = transition(Effect.REJECTED, 8);
 
-assertThat(new Transitions(List.of(first, other, reworded), List.of()).grouped()).containsExactly(List.of(first, reworded), List.of(other)); }
+    assertThat(new Transitions(List.of(first, other, reworded), List.of()).grouped())
+        .containsExactly(List.of(first, reworded), List.of(other));
+  }
 }
