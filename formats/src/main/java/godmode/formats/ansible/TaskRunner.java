@@ -77,6 +77,7 @@ final class TaskRunner {
 
   private final PlaybookRunner runner;
   private final AnsibleFiles files;
+  private final PlayFiles playFiles;
   private final Host host;
   private final PlaybookRunner.Play play;
   private final boolean isFirstHost;
@@ -88,7 +89,8 @@ final class TaskRunner {
   TaskRunner(PlaybookRunner runner, Host host, PlaybookRunner.Play play, boolean isFirstHost) {
     this.runner = runner;
     this.files = runner.files;
-    this.host = host;
+    this.playFiles = new PlayFiles(files, play, runner.call.roleFolders());
+this.host = host;
     this.play = play;
     this.isFirstHost = isFirstHost;
   }
@@ -107,7 +109,7 @@ final class TaskRunner {
       imported = imported.flatMap(it -> ifAllowed(entry, it.inside(entry, Level.PLAY)));
     }
     imported
-        .map(it -> it.with(playScope(it), it.origin()))
+        .map(it -> it.with(playFiles.playScope(it.scope()), it.origin()))
         .ifPresent(
             context -> {
               tasks(node.below("pre_tasks"), context);
@@ -118,107 +120,12 @@ final class TaskRunner {
             });
   }
 
-  private VariableScope playScope(Context context) {
-    VariableScope scope = context.scope();
-    for (ConfigNode prompt : play.node().below("vars_prompt.name")) {
-      scope = scope.with(Level.PLAY, Layer.of(Map.of(prompt.written(), Unknown.VALUE)));
-    }
-    for (ConfigNode entry : play.node().below("vars_files")) {
-      List<String> names =
-          (entry.isSequence() ? entry.items() : List.of(entry)).stream().map(scope::text).toList();
-      List<String> folders = List.of(RepositoryPath.join(play.folder(), "vars"), play.folder());
-      String name =
-          names.stream()
-              .filter(it -> !files.matching(folders, it).isEmpty())
-              .findFirst()
-              .orElse(entry.toString());
-      scope = scope.with(Level.PLAY, variablesIn(name, folders));
-    }
-    // The variables of these roles are visible in the whole play.
-    for (ConfigNode role : play.node().below("roles")) {
-      scope = withRole(scope, scope.text(nameOf(role)), context, new HashSet<>());
-    }
-    for (ConfigNode task : play.node().below("tasks")) {
-      for (ConfigNode name :
-          task
-              .at("import_role")
-              .or(() -> task.at("ansible.builtin.import_role"))
-              .flatMap(it -> Task.argumentsOf(it).at("name"))
-              .stream()
-              .toList()) {
-        scope = withRole(scope, scope.text(name), context, new HashSet<>());
-      }
-    }
-    return scope;
-  }
-
-  /** A name with unknown parts, such as the distribution, may mean each file that it matches. */
-  private List<Layer> variablesIn(String name, List<String> folders) {
-    List<SourceFile> matches =
-        files.find(folders, name).map(files::named).orElseGet(() -> files.matching(folders, name));
-    return matches.isEmpty()
-        ? List.of(Layer.unread(name))
-        : matches.stream()
-            .flatMap(it -> files.variables(it.path()).stream())
-            .map(it -> it.doubtedUnless(Values.isKnown(name)))
-            .toList();
-  }
-
   private Optional<Context> ifAllowed(ConfigNode node, Context context) {
     Optional<Boolean> holds = context.scope().after(host.assigned).allows(node);
     return holds.orElse(true)
         ? Optional.of(
             context.with(context.scope(), context.origin().doubtedUnless(holds.isPresent())))
         : Optional.empty();
-  }
-
-  private static ConfigNode nameOf(ConfigNode role) {
-    return role.at("role").or(() -> role.at("name")).orElse(role);
-  }
-
-  private Optional<String> roleFolder(String name, Context context) {
-    List<String> folders = new ArrayList<>(List.of(RepositoryPath.join(play.folder(), "roles")));
-    folders.addAll(runner.call.roleFolders());
-    folders.add(RepositoryPath.folder(context.folders().get(0)));
-    // The search path is often set outside the repository, or by a link.
-    RepositoryPath.ancestors(play.folder())
-        .forEach(it -> folders.addAll(List.of(RepositoryPath.join(it, "roles"), it)));
-    String inCollection =
-        name.replaceFirst(
-            "^(\\w+)\\.(\\w+)\\.(\\w+)$", "collections/ansible_collections/$1/$2/roles/$3");
-    return folders.stream()
-        .flatMap(
-            folder ->
-                Stream.of(name, inCollection)
-                    .flatMap(it -> AnsibleFiles.resolve(folder, it).stream()))
-        .filter(
-            folder ->
-                Stream.of("/tasks", "/meta", "/defaults", "/vars", "/handlers", "/templates")
-                    .anyMatch(it -> !files.below(folder + it).isEmpty()))
-        .findFirst();
-  }
-
-  private List<ConfigNode> dependencies(String folder) {
-    return files.named(folder + "/meta/main").stream()
-        .flatMap(it -> files.yaml(it).roots().stream())
-        .flatMap(it -> it.below("dependencies").stream())
-        .filter(it -> !it.isNull())
-        .toList();
-  }
-
-  private VariableScope withRole(
-      VariableScope outer, String name, Context context, Set<String> visited) {
-    Optional<String> folder = roleFolder(name, context).filter(visited::add);
-    if (folder.isEmpty()) {
-      return outer;
-    }
-    VariableScope scope = outer;
-    for (ConfigNode dependency : dependencies(folder.get())) {
-      scope = withRole(scope, nameOf(dependency).written(), context, visited);
-    }
-    return scope
-        .with(Level.DEFAULTS, files.variables(folder.get() + "/defaults/main"))
-        .with(Level.ROLE, files.variables(folder.get() + "/vars/main"));
   }
 
   /** Applies an entry of {@code roles} or {@code dependencies}, which runs once in a play. */
@@ -236,13 +143,13 @@ final class TaskRunner {
             it ->
                 !entry.isNull()
                     && appliedRoles.add(entry + " " + it.origin().isCertain() + isSelected(it)))
-        .ifPresent(it -> role(nameOf(entry), "main", it));
+        .ifPresent(it -> role(PlayFiles.nameOf(entry), "main", it));
   }
 
   private void role(ConfigNode written, String tasksFrom, Context outer) {
     String path = outer.scope().after(host.assigned).text(written);
     String name = RepositoryPath.name(path.replaceFirst("/+$", ""));
-    Optional<String> found = roleFolder(path, outer);
+    Optional<String> found = playFiles.roleFolder(path, outer.folders().get(0));
     Origin origin =
         new Origin(
             name,
@@ -265,7 +172,7 @@ final class TaskRunner {
     }
     String folder = found.get();
     VariableScope scope =
-        withRole(outer.scope(), path, outer, new HashSet<>())
+        playFiles.withRole(outer.scope(), path, outer.folders().get(0), new HashSet<>())
             .withMagic(Map.of("role_name", name, "role_path", AnsibleFiles.absolute(folder)));
     Context context =
         new Context(
@@ -274,7 +181,7 @@ final class TaskRunner {
             Stream.concat(Stream.of(folder), outer.folders().stream()).toList(),
             outer.parents());
     if (runner.mayStep(1, context.parents().size())) {
-      dependencies(folder).forEach(it -> listedRole(it, context));
+      playFiles.dependencies(folder).forEach(it -> listedRole(it, context));
       files.named(folder + "/tasks/" + tasksFrom).forEach(it -> include(it, context));
       files
           .named(folder + "/handlers/main")
@@ -511,7 +418,7 @@ final class TaskRunner {
   private List<Layer> includeVariables(Task task) {
     return task.node("name").isPresent()
         ? List.of(Layer.of(Map.of(task.text("name"), Unknown.VALUE)))
-        : variablesIn(task.text("file", "dir", Task.FREE_FORM), task.searched("vars"));
+        : playFiles.variablesIn(task.text("file", "dir", Task.FREE_FORM), task.searched("vars"));
   }
 
   private void assign(Level level, Layer layer) {

@@ -26,7 +26,6 @@ public final class Shell {
   private static final int STEPS_MAX = 50_000;
   private static final int CHARACTERS_PER_STEP = 100;
   private static final int DEPTH_MAX = 150;
-  private static final int ROUNDS_MAX = 40;
 
   /** What the caller knows about programs. */
   public interface Programs {
@@ -59,10 +58,11 @@ public final class Shell {
   private final List<Command> commands = new ArrayList<>();
   private final Set<SourceLocation> unread = new LinkedHashSet<>();
   private final Builtins builtins;
+private final Statements statements;
 
   private int depth;
   private int temporaryFiles;
-  private SourceLocation at = SourceLocation.startOf("");
+  SourceLocation at = SourceLocation.startOf("");
 
   /** A branch that matters may have left the script, so the rest is its alternative. */
   private boolean isAlternative;
@@ -82,6 +82,7 @@ public final class Shell {
     this.disk = new Disk(snapshot, this::spend);
     this.expander = new Expander(this);
     this.builtins = new Builtins(this);
+this.statements = new Statements(this, builtins);
   }
 
   /** The programs that were called so far, except those that the shell follows itself. */
@@ -256,7 +257,7 @@ public final class Shell {
     execute(new ScriptParser(script).parse());
   }
 
-  private void within(Scope inner, Runnable action) {
+  void within(Scope inner, Runnable action) {
     Scope outer = scope;
     Optional<Piped> outerInput = input;
     Jump outerJump = jump;
@@ -272,7 +273,7 @@ public final class Shell {
     }
   }
 
-  private Piped capture(Runnable action, SourceLocation start) {
+  Piped capture(Runnable action, SourceLocation start) {
     List<Piped> outer = output;
     output = new ArrayList<>();
     try {
@@ -304,116 +305,11 @@ public final class Shell {
     commands.add(isAlternative ? command.uncertain() : command);
   }
 
+  boolean lastCommandMatters() { return !commands.isEmpty() && programs.matters(commands.get(commands.size() - 1)); }
+
   void execute(Syntax syntax) {
     if (jump == Jump.NONE) {
-      status = nested(() -> evaluate(syntax));
-    }
-  }
-
-  private Truth evaluate(Syntax syntax) {
-    if (syntax instanceof Syntax.Call call) {
-      at = call.tokens().isEmpty() ? at : call.tokens().get(0).at();
-      builtins.call(call.tokens());
-    } else if (syntax instanceof Syntax.Sequence sequence) {
-      sequence.statements().forEach(this::execute);
-      return sequence.statements().isEmpty() ? Truth.YES : status;
-    } else if (syntax instanceof Syntax.Pipeline pipeline) {
-      within(
-          scope,
-          () -> {
-            pipeline.stages().forEach(stage -> input = Optional.of(outputOf(stage, at)));
-            input.ifPresent(output::add);
-          });
-    } else if (syntax instanceof Syntax.AndOr list) {
-      return andOr(list);
-    } else if (syntax instanceof Syntax.Not not) {
-      execute(not.body());
-      return status.not();
-    } else if (syntax instanceof Syntax.Subshell subshell) {
-      within(scope.copy(), () -> execute(subshell.body()));
-    } else if (syntax instanceof Syntax.If choice) {
-      execute(choice.condition());
-
-      branch(status, () -> execute(choice.then()), () -> execute(choice.otherwise()));
-    } else if (syntax instanceof Syntax.Matches arm) {
-      String subject = expander.single(arm.subject()).marked();
-      return arm.patterns().stream()
-          .map(pattern -> scenario.matches(subject, expander.pattern(pattern)))
-          .reduce(Truth.NO, Truth::or);
-    } else if (syntax instanceof Syntax.For loop) {
-      for (Word value : expander.words(loop.values())) {
-        scope.set(loop.name(), value);
-        if (!round(loop.body())) {
-          break;
-        }
-      }
-    } else if (syntax instanceof Syntax.While loop) {
-      repeat(loop);
-    } else if (syntax instanceof Syntax.Definition function) {
-      scope.functions.put(function.name(), function.body());
-    } else if (syntax instanceof Syntax.Redirected redirected) {
-      redirect(redirected.body(), redirected.operator(), redirected.target());
-    }
-    return status;
-  }
-
-  private Truth andOr(Syntax.AndOr list) {
-    execute(list.left());
-    Truth left = status;
-    Truth goesOn = list.isAnd() ? left : left.not();
-    boolean hasMattered =
-        !commands.isEmpty() && programs.matters(commands.get(commands.size() - 1));
-    // What follows the failure of a deployment is a retry or a rollback.
-    if (goesOn == Truth.NO || (goesOn == Truth.UNLIKELY && hasMattered)) {
-      return left;
-    }
-    branch(
-        goesOn == Truth.LIKELY ? Truth.YES : goesOn,
-        () -> execute(list.right()),
-        () -> status = Truth.of(!list.isAnd()));
-    return list.isAnd() ? left.and(status) : left.or(status);
-  }
-
-  private void repeat(Syntax.While loop) {
-    for (int rounds = 0; rounds < ROUNDS_MAX && jump == Jump.NONE; rounds++) {
-      execute(loop.condition());
-      if (status != Truth.YES) {
-        branch(status, () -> round(loop.body()), () -> status = Truth.YES);
-        return;
-      }
-      if (!round(loop.body())) {
-        return;
-      }
-    }
-  }
-
-  /** Runs the body of a loop, and says whether the loop goes on. */
-  private boolean round(Syntax body) {
-    execute(body);
-    boolean goesOn = jump == Jump.NONE || jump == Jump.CONTINUE;
-    jump = goesOn || jump == Jump.BREAK ? Jump.NONE : jump;
-    return goesOn;
-  }
-
-  private void redirect(Syntax body, String operator, Token token) {
-    Word target = expander.single(token);
-    if (operator.startsWith("<")) {
-      Optional<Piped> outer = input;
-      input =
-          Optional.of(
-              operator.startsWith("<<")
-                  ? Piped.text(target.marked() + (operator.equals("<<<") ? "\n" : ""), target.at())
-                  : disk.read(scope.resolve(target.marked()), target.at()));
-      execute(body);
-      input = outer;
-    } else if (operator.matches("[1&]?>.?")) {
-      Piped printed = capture(() -> execute(body), target.at());
-      scope
-          .resolve(target.marked())
-          .filter(unused -> !operator.endsWith("&"))
-          .ifPresent(path -> disk.write(path, printed, operator.endsWith(">>"), target.at()));
-    } else {
-      execute(body);
+      status = nested(() -> statements.evaluate(syntax));
     }
   }
 
