@@ -115,7 +115,6 @@ public final class Definitions {
             definition.commands(),
             List.copyOf(roots),
             definition.renderedFiles(),
-            definition.isNamedByPipeline(),
             definition.isComplete())
         : definition;
   }

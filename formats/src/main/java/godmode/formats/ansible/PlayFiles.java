@@ -1,23 +1,17 @@
 package godmode.formats.ansible;
+
 import godmode.core.assembly.evidence.SourceFile;
-import godmode.formats.FileTypes;
-import godmode.formats.ReadProblem;
 import godmode.formats.RepositoryPath;
 import godmode.formats.ansible.VariableScope.Level;
-import godmode.formats.jinja.Jinja;
 import godmode.formats.jinja.Unknown;
 import godmode.formats.jinja.Values;
-import godmode.formats.shell.Word;
 import godmode.formats.yaml.ConfigNode;
-import godmode.formats.yaml.ConfigTreeCopier;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the roles and the files of variables that a play names. */
@@ -103,8 +97,7 @@ record PlayFiles(AnsibleFiles files, PlaybookRunner.Play play, List<String> role
         .toList();
   }
 
-  VariableScope withRole(
-      VariableScope outer, String name, String caller, Set<String> visited) {
+  VariableScope withRole(VariableScope outer, String name, String caller, Set<String> visited) {
     Optional<String> folder = roleFolder(name, caller).filter(visited::add);
     if (folder.isEmpty()) {
       return outer;
@@ -117,5 +110,4 @@ record PlayFiles(AnsibleFiles files, PlaybookRunner.Play play, List<String> role
         .with(Level.DEFAULTS, files.variables(folder.get() + "/defaults/main"))
         .with(Level.ROLE, files.variables(folder.get() + "/vars/main"));
   }
-
 }

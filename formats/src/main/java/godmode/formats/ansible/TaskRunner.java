@@ -90,7 +90,7 @@ final class TaskRunner {
     this.runner = runner;
     this.files = runner.files;
     this.playFiles = new PlayFiles(files, play, runner.call.roleFolders());
-this.host = host;
+    this.host = host;
     this.play = play;
     this.isFirstHost = isFirstHost;
   }
@@ -172,7 +172,8 @@ this.host = host;
     }
     String folder = found.get();
     VariableScope scope =
-        playFiles.withRole(outer.scope(), path, outer.folders().get(0), new HashSet<>())
+        playFiles
+            .withRole(outer.scope(), path, outer.folders().get(0), new HashSet<>())
             .withMagic(Map.of("role_name", name, "role_path", AnsibleFiles.absolute(folder)));
     Context context =
         new Context(

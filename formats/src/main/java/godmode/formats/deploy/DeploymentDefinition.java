@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  * @param commands in order, including those that only prepare, such as {@code helm repo add}
  * @param gitOpsRoots the paths at which Flux or Argo CD starts
  * @param renderedFiles the paths of files that hold rendered output
- * @param isNamedByPipeline whether the name is the {@code environment} of a job
  * @param isComplete false if a step that may deploy more could not be followed or decided
  */
 public record DeploymentDefinition(
@@ -36,7 +35,6 @@ public record DeploymentDefinition(
     List<Command> commands,
     List<String> gitOpsRoots,
     List<String> renderedFiles,
-    boolean isNamedByPipeline,
     boolean isComplete) {
   /** A definition that does not come from a pipeline. */
   public DeploymentDefinition(
@@ -46,15 +44,7 @@ public record DeploymentDefinition(
       List<Command> commands,
       List<String> gitOpsRoots,
       List<String> renderedFiles) {
-    this(
-        environment,
-        ground,
-        at,
-        commands,
-        gitOpsRoots,
-        renderedFiles,
-        /* isNamedByPipeline= */ false,
-        /* isComplete= */ true);
+    this(environment, ground, at, commands, gitOpsRoots, renderedFiles, /* isComplete= */ true);
   }
 
   public DeploymentDefinition {
@@ -161,7 +151,6 @@ public record DeploymentDefinition(
         Stream.concat(commands.stream(), more.stream()).toList(),
         gitOpsRoots,
         renderedFiles,
-        isNamedByPipeline,
         isComplete);
   }
 }

@@ -176,7 +176,7 @@ record Job(
     return kind != Kind.NO_RELEASE && target().isNamedLikeProduction();
   }
 
-  Optional<Environment> declared() {
+  private Optional<Environment> declared() {
     if (environment.isBlank() || !Unknowns.isKnown(environment)) {
       return Stages.in(new Word(environment, at).knownPrefix());
     }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -88,7 +87,6 @@ final class JobMerger {
         commands,
         List.of(),
         List.of(),
-        parts.stream().anyMatch(part -> part.job.declared().equals(Optional.of(environment))),
         isComplete);
   }
 

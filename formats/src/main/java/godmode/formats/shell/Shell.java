@@ -3,7 +3,6 @@ package godmode.formats.shell;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
-import godmode.formats.shell.Syntax.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -58,7 +57,7 @@ public final class Shell {
   private final List<Command> commands = new ArrayList<>();
   private final Set<SourceLocation> unread = new LinkedHashSet<>();
   private final Builtins builtins;
-private final Statements statements;
+  private final Statements statements;
 
   private int depth;
   private int temporaryFiles;
@@ -82,7 +81,7 @@ private final Statements statements;
     this.disk = new Disk(snapshot, this::spend);
     this.expander = new Expander(this);
     this.builtins = new Builtins(this);
-this.statements = new Statements(this, builtins);
+    this.statements = new Statements(this, builtins);
   }
 
   /** The programs that were called so far, except those that the shell follows itself. */
@@ -305,7 +304,9 @@ this.statements = new Statements(this, builtins);
     commands.add(isAlternative ? command.uncertain() : command);
   }
 
-  boolean lastCommandMatters() { return !commands.isEmpty() && programs.matters(commands.get(commands.size() - 1)); }
+  boolean lastCommandMatters() {
+    return !commands.isEmpty() && programs.matters(commands.get(commands.size() - 1));
+  }
 
   void execute(Syntax syntax) {
     if (jump == Jump.NONE) {

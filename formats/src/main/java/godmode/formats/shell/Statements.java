@@ -1,26 +1,22 @@
 package godmode.formats.shell;
-import godmode.core.assembly.evidence.RepositorySnapshot;
-import godmode.core.assembly.evidence.SourceFile;
-import godmode.core.facts.fact.SourceLocation;
-import godmode.formats.shell.Syntax.Token;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
+
 import godmode.formats.shell.Shell.Jump;
+import godmode.formats.shell.Syntax.Token;
+import java.util.Optional;
 
-/** Applies each kind of statement, such as a pipe, a loop or a redirection, to the state of a shell. */
+/**
+ * Applies each kind of statement, such as a pipe, a loop or a redirection, to the state of a shell.
+ */
 final class Statements {
-private static final int ROUNDS_MAX = 40;
+  private static final int ROUNDS_MAX = 40;
 
-private final Shell shell;
-private final Builtins builtins;
+  private final Shell shell;
+  private final Builtins builtins;
 
-Statements(Shell shell, Builtins builtins) { this.shell = shell; this.builtins = builtins; }
+  Statements(Shell shell, Builtins builtins) {
+    this.shell = shell;
+    this.builtins = builtins;
+  }
 
   Truth evaluate(Syntax syntax) {
     if (syntax instanceof Syntax.Call call) {
@@ -33,7 +29,9 @@ Statements(Shell shell, Builtins builtins) { this.shell = shell; this.builtins =
       shell.within(
           shell.scope,
           () -> {
-            pipeline.stages().forEach(stage -> shell.input = Optional.of(shell.outputOf(stage, shell.at)));
+            pipeline
+                .stages()
+                .forEach(stage -> shell.input = Optional.of(shell.outputOf(stage, shell.at)));
             shell.input.ifPresent(shell.output::add);
           });
     } else if (syntax instanceof Syntax.AndOr list) {
@@ -46,7 +44,10 @@ Statements(Shell shell, Builtins builtins) { this.shell = shell; this.builtins =
     } else if (syntax instanceof Syntax.If choice) {
       shell.execute(choice.condition());
 
-      shell.branch(shell.status, () -> shell.execute(choice.then()), () -> shell.execute(choice.otherwise()));
+      shell.branch(
+          shell.status,
+          () -> shell.execute(choice.then()),
+          () -> shell.execute(choice.otherwise()));
     } else if (syntax instanceof Syntax.Matches arm) {
       String subject = shell.expander.single(arm.subject()).marked();
       return arm.patterns().stream()
@@ -73,7 +74,7 @@ Statements(Shell shell, Builtins builtins) { this.shell = shell; this.builtins =
     shell.execute(list.left());
     Truth left = shell.status;
     Truth goesOn = list.isAnd() ? left : left.not();
-        // What follows the failure of a deployment is a retry or a rollback.
+    // What follows the failure of a deployment is a retry or a rollback.
     if (goesOn == Truth.NO || (goesOn == Truth.UNLIKELY && shell.lastCommandMatters())) {
       return left;
     }
@@ -118,7 +119,8 @@ Statements(Shell shell, Builtins builtins) { this.shell = shell; this.builtins =
       shell.input = outer;
     } else if (operator.matches("[1&]?>.?")) {
       Piped printed = shell.capture(() -> shell.execute(body), target.at());
-      shell.scope
+      shell
+          .scope
           .resolve(target.marked())
           .filter(unused -> !operator.endsWith("&"))
           .ifPresent(path -> shell.disk.write(path, printed, operator.endsWith(">>"), target.at()));
@@ -126,5 +128,4 @@ Statements(Shell shell, Builtins builtins) { this.shell = shell; this.builtins =
       shell.execute(body);
     }
   }
-
 }

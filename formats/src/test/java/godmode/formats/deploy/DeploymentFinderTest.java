@@ -182,7 +182,6 @@ class DeploymentFinderTest {
         + found.ground()
         + " "
         + RepositoryPath.name(found.at().toString())
-        + (found.isNamedByPipeline() ? " named" : "")
         + (found.isComplete() ? "" : " incomplete")
         + (found.env().isEmpty() ? "" : " " + found.env())
         + "\n"

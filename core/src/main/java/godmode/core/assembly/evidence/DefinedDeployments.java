@@ -71,6 +71,16 @@ final class DefinedDeployments {
             .filter(it -> !isProduction || !it.environment().isBeforeProduction())
             // Two environments of a pipeline stay rivals, however alike they are.
             .filter(it -> origin.ground() != Ground.WRITTEN || !it.isDefined())
+            // So do two inventories of one playbook.
+            .filter(
+                it ->
+                    it.origin()
+                        .filter(
+                            other ->
+                                other.ground() == Ground.GUESSED
+                                    && other.at().equals(origin.at())
+                                    && !other.stage().equals(origin.stage()))
+                        .isEmpty())
             .filter(it -> contents(it).equals(contents))
             .max(
                 Comparator.comparing((Deployment it) -> origin.stage().selects(it.environment()))
