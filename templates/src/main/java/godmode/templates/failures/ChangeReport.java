@@ -86,9 +86,9 @@ public final class ChangeReport {
     return new RiskRow(risk, ChangeEntry.where(table.environmentsOf(risk)), own);
   }
 
-  /** The index of the entry that has the cause of a finding, or -1. */
-  public int entryOf(Finding finding) {
-    return problems.stream().map(it -> it.includes(finding)).toList().indexOf(true);
+  /** One for each of the {@link #entries}. */
+  public List<Problem> problems() {
+    return List.copyOf(problems);
   }
 
   public List<Section> sections() {

@@ -1,6 +1,7 @@
 package godmode.templates.html;
 
 import godmode.core.assembly.evidence.Topology;
+import godmode.core.judgment.change.Problem;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.report.ReviewSection;
 import godmode.core.judgment.review.AcceptedFinding;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The model of the HTML page. Text is raw and is escaped by the template. A "mood" is the style of
@@ -189,10 +191,19 @@ public record HtmlPageModel(
     return List.copyOf(cards.values());
   }
 
-  /** The cards that stand in an entry about the change, or for -1 in no entry at all. */
-  public List<FindingCard> findingsOf(int entry) {
+  /** The cards that stand in an entry about the change. */
+  public List<FindingCard> findingsOf(Problem problem) {
+    return unranked(problem::includes);
+  }
+
+  /** The cards that stand neither with the change nor with a risk. */
+  public List<FindingCard> otherFindings() {
+    return unranked(finding -> changes.problems().stream().noneMatch(it -> it.includes(finding)));
+  }
+
+  private List<FindingCard> unranked(Predicate<Finding> isWanted) {
     return findings.stream()
-        .filter(it -> changes.entryOf(it.group().first()) == entry && !exploration.ranks(it))
+        .filter(it -> isWanted.test(it.group().first()) && !exploration.ranks(it))
         .toList();
   }
 }

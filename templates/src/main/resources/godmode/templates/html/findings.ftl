@@ -20,7 +20,7 @@
 <label><input type="checkbox" id="fresh"> new only</label>
 <output id="shown" aria-live="polite"></output>
 </form>
-<#local others = facts.findingsOf(-1)>
+<#local others = facts.otherFindings()>
 <#if others?size < facts.findings?size>
 <p class="by">${facts.findings?size - others?size} of ${facts.findings?size} shown above, <#if facts.changes.entries()?has_content>with <a href="#changes">the change</a> and its risks<#else>under <a href="#risks">${facts.exploration.risksTitle}</a></#if>.</p>
 </#if>
