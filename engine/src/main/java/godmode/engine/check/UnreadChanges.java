@@ -109,8 +109,7 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
 
   /** Identifies an unread input across revisions, in which its line may have moved. */
   private static List<String> withoutLine(UnreadInput input) {
-    // The step is the remedy in the input's message, without names that may differ.
-    return List.of(input.at().file(), input.step());
+    return List.of(input.at().file(), input.why());
   }
 
   /** Tells whether a file changed, or one that it names or reads implicitly. */

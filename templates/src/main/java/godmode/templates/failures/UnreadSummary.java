@@ -36,7 +36,7 @@ public final class UnreadSummary {
     List<String> lines = new ArrayList<>();
     int unlistedCount = unread.size();
     for (List<UnreadInput> sameCause :
-        Grouping.by(unread.stream(), UnreadInput::step)
+        Grouping.by(unread.stream(), UnreadSummary::withoutNames)
             .sorted(Comparator.comparingInt(inputs -> -inputs.size()))
             .limit(CAUSES_MAX)
             .toList()) {
@@ -54,6 +54,12 @@ public final class UnreadSummary {
       lines.add("--validate --explain lists " + ValueFormat.count(unlistedCount, "other place"));
     }
     return lines;
+  }
+
+  /** The end of a reason without words such as "db-1", so that the same advice is printed once. */
+  private static String withoutNames(UnreadInput input) {
+    String why = input.why();
+    return why.substring(why.lastIndexOf(';') + 1).replaceAll("\\S*[\\d/._'\"-]\\S*", "").strip();
   }
 
   /** Those that are not known to concern only other deployments. */

@@ -24,8 +24,7 @@ final class CompilerStyleFindingsText {
   /** The number of further subjects of a group that are named. */
   private static final int NAMED_MAX = 3;
 
-  /** Where the recommended fix ends and its first alternative begins. */
-  private static final Pattern ALTERNATIVE = Pattern.compile("(?:(?<=\\.)|;) (?:[Oo]r|Otherwise) ");
+  
 
   private final SourceLines sources;
   private final WrappingTextBuilder output;
@@ -51,7 +50,7 @@ final class CompilerStyleFindingsText {
     Finding first = similarFindings.get(0);
     Optional<SourceLocation> location = FindingText.firstPlace(first);
     printHeadline(first, location);
-    String fix = "Fix: " + recommendedFix(first.remedy());
+    String fix = ("Fix: " + first.remedy().action() + " " + first.remedy().safety()).strip();
     // The excerpt prints the fix beside the source line; without an excerpt, the fix stands alone.
     if (location.isEmpty()
         || !SourceExcerptText.line(location.get(), sources, INDENT, paint(first), fix, output)) {
@@ -62,22 +61,7 @@ final class CompilerStyleFindingsText {
     }
   }
 
-  /**
-   * Returns the first alternative of a fix, and the precautions that it needs on a running system.
-   */
-  private static String recommendedFix(Fix fix) {
-    Matcher alternative = ALTERNATIVE.matcher(fix.action());
-    String firstAlternative =
-        alternative.find() ? fix.action().substring(0, alternative.start()) : fix.action();
-    // A cut at a semicolon leaves a sentence without its period.
-    // A fix that was not cut stays as it is.
-    return ((firstAlternative.endsWith(".") || firstAlternative.equals(fix.action())
-                ? firstAlternative
-                : firstAlternative + ".")
-            + " "
-            + fix.safety())
-        .strip();
-  }
+  
 
   private void printHeadline(Finding finding, Optional<SourceLocation> location) {
 

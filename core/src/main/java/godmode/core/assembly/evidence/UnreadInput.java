@@ -41,12 +41,7 @@ public record UnreadInput(
     return new UnreadInput(at, why, isDetail, /* isAdvisory= */ true, isLeftOut, isCode);
   }
 
-  /** What to do about it, without the names that differ from one place to the next. */
-  public String step() {
-    // A reason ends with its remedy, after a semicolon. Names have digits or punctuation in them.
-    // The expression removes each such word, for example "values.yaml" or "db-1".
-    return why.substring(why.lastIndexOf(';') + 1).replaceAll("\\S*[\\d/._'\"-]\\S*", "").strip();
-  }
+  
 
   @Override
   public int compareTo(UnreadInput other) {

@@ -196,15 +196,8 @@ public final class ImpactWords {
     return others.isEmpty() ? "" : ". The same cause affects " + names(others);
   }
 
-  /** A clause about a component, with its name in place of "it". */
+  /** A reason that calls a component "it", for a place where nothing else names the component. */
   public static String naming(String component, String clause) {
-    // The clauses of the failure model call the component "it", as in "it has one replica".
-    if (clause.startsWith("it ")) {
-      return component + clause.substring("it".length());
-    }
-    if (clause.startsWith("its ")) {
-      return component + "'s" + clause.substring("its".length());
-    }
-    return clause.startsWith(component + " ") ? clause : "in " + component + ", " + clause;
+    return component + " is affected because " + clause;
   }
 }
