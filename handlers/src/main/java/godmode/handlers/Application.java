@@ -1,5 +1,6 @@
 package godmode.handlers;
 
+import godmode.core.assembly.evidence.Evidence;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.detectors.app.clients.ApplicationFolders;
 import godmode.formats.ParsedRepository;
@@ -18,16 +19,17 @@ import java.util.stream.Stream;
  *     the same files
  * @param presumedOwners the components that probably run the files, although no build and no name
  *     ties them to the files
+ * @param withUnknownProgram the containers that may run another program of their build instead
  */
 record Application(
     Language language,
     List<SourceFile> files,
     List<ApplicationFolders.Owner> owners,
-    List<ApplicationFolders.Owner> presumedOwners) {
+    List<ApplicationFolders.Owner> presumedOwners, List<ApplicationFolders.Owner> withUnknownProgram) {
 
   /** Creates an application whose owners are still to be added. */
   Application(Language language, List<SourceFile> files) {
-    this(language, files, new ArrayList<>(), new ArrayList<>());
+    this(language, files, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
   }
 
   List<ApplicationFolders.Owner> allOwners() {
@@ -41,6 +43,10 @@ record Application(
   boolean isPresumed(Runner runner) {
     return runner.isOnlyByImage()
         || presumedOwners.stream().anyMatch(it -> it.id().equals(runner.name()));
+  }
+
+  boolean isProgramKnown(Runner runner) {
+    return withUnknownProgram.stream().noneMatch(it -> it.id().equals(runner.name()) && runner.sources().stream().map(Evidence.Source::unit).anyMatch(it.source().unit()::equals));
   }
 
   /** The version of a library, or the requirement for it, in the dependency files of the code. */

@@ -137,13 +137,8 @@ final class BuiltContainer {
    *
    * @param mainFiles the Go files of the main packages
    */
-  List<String> goPrograms(List<SourceFile> mainFiles) {
-    List<String> copiedPrograms =
-        mainFiles.stream()
-            .filter(it -> has(it) && (context.isEmpty() || it.path().startsWith(context + "/")))
-            .map(SourceFile::folder)
-            .distinct()
-            .toList();
+  List<String> goPrograms(List<SourceFile> mainFiles, boolean readsName) {
+    List<String> copiedPrograms = copiedPrograms(mainFiles);
     List<String> pickedPrograms =
         mainFiles.stream().filter(this::picks).map(SourceFile::folder).distinct().toList();
     List<String> command = words(command());
@@ -172,7 +167,7 @@ final class BuiltContainer {
             candidates.stream().filter(it -> hasName(command, it)).toList(),
             copiedPrograms.stream().filter(it -> buildsContext && it.equals(context)).toList(),
             // The Compose service has the program's name.
-            candidates.stream().filter(it -> hasName(List.of(service.name()), it)).toList(),
+            candidates.stream().filter(it -> readsName && hasName(List.of(service.name()), it)).toList(),
             builtPrograms,
             // The image gets the source of a single program, and has a step that can compile it.
             pickedPrograms.size() == 1 && mayCompile ? pickedPrograms : List.<String>of(),
@@ -182,11 +177,29 @@ final class BuiltContainer {
         .orElse(List.of());
   }
 
+  List<String> copiedPrograms(List<SourceFile> mainFiles) {
+ return mainFiles.stream().filter(it -> has(it) && (context.isEmpty() || it.path().startsWith(context + "/"))).map(SourceFile::folder).distinct().toList();
+  }
+
+  /** Whether a folder of these files has the name of its service, which its command lacks. */
+  boolean isOnlyNamedAfter(List<SourceFile> files) {
+    return command().noneMatch(it -> it.contains(service.name()))
+        && files.stream().anyMatch(it -> ("/" + it.path()).indexOf("/" + service.name() + "/", context.length()) >= 0);
+  }
+
+  boolean hasBuildOf(BuiltContainer other) {
+    return context.equals(other.context) && dockerfile.steps().equals(other.dockerfile.steps()) && paths.prefixes().equals(other.paths.prefixes());
+  }
+
+  boolean publishesPort() {
+    return service.tree().at("ports").isPresent();
+  }
+
   private boolean buildsGo() {
     return dockerfile.steps().stream().anyMatch(GO_COMMAND.asPredicate());
   }
 
-  private Stream<String> command() {
+  Stream<String> command() {
     // An entry point in Compose also discards the command of the image.
     boolean hasEntrypoint = service.entrypoint().isPresent();
     return Stream.concat(

@@ -21,9 +21,9 @@ final class CodeLimits {
   static void report(
       Describer describer, Runner runner, ParsedRepository repository, EvidenceSink sink) {
     List<Limit> limits =
-        // The runner's words are its name and its command line, whose options may set limits too.
+        // The options of the command line may set limits too.
         describer.limits(
-            List.of(runner.words().split("\\s+")), location -> code(location, repository));
+            List.of(runner.commandLine().split("\\s+")), location -> code(location, repository));
     for (Evidence.Source source : runner.sources()) {
       limits.forEach(it -> LimitedProgram.report(it, sink.of(SOURCE, source)));
     }

@@ -1,5 +1,7 @@
 package godmode.handlers;
 
+import godmode.core.judgment.review.OptInSource;
+import godmode.core.assembly.evidence.HandlerOption;
 import com.google.auto.service.AutoService;
 import godmode.core.analysis.delivery.rules.HandlerClaims;
 import godmode.core.analysis.delivery.rules.HeldTasks;
@@ -116,7 +118,7 @@ public final class HandlersDetector implements Detector {
       deployed
           .runner()
           .sources()
-          .forEach(source -> report(deployed.handlers(), needs, sink.of(id(), source)));
+          .forEach(source -> report(deployed.handlers(), needs, sink, source));
       probes.stream()
           .filter(
               probe ->
@@ -182,7 +184,7 @@ public final class HandlersDetector implements Detector {
     // which component runs the code.
     List<Deployed> withCertainOwner =
         deployed.stream().filter(it -> !application.isPresumed(it.runner())).toList();
-    withCertainOwner.forEach(it -> directions.report(it.runner(), it.handlers(), sink));
+    withCertainOwner.forEach(it -> directions.report(it.runner(), it.handlers().stream().filter(handler -> !needsOptIn(handler)).toList(), sink));
     withCertainOwner.forEach(it -> reportHeldTasks(it.runner(), deployed, sink));
     // A module that runs in an image would be listed twice if it also ran by itself.
     return deployed.stream()
@@ -261,7 +263,8 @@ public final class HandlersDetector implements Detector {
           handlers.stream().map(DescribedHandler::entryFile).collect(Collectors.toSet());
       // Handlers of one kind in one file run in the same containers.
       Map<List<Object>, Roles.Verdict> verdicts = new HashMap<>();
-      Roles roles = new Roles(peers, entryFiles, startedCode);
+      Roles roles = new Roles(peers, entryFiles, startedCode, /* readsNames= */ true);
+Roles nameless = new Roles(peers.stream().filter(application::isProgramKnown).toList(), entryFiles, startedCode, /* readsNames= */ false);
       List<DescribedHandler> running = new ArrayList<>();
       for (DescribedHandler described : handlers) {
         Trigger trigger = described.handler().trigger();
@@ -275,11 +278,11 @@ public final class HandlersDetector implements Detector {
                 unused ->
                     Roles.isNeverStarted(runner, described, sources)
                         ? Roles.Verdict.DOES_NOT_RUN
-                        : roles.of(runner, described));
+                        : roles.of(runner, described).given(nameless.shows(runner, described)));
         // A timer in a web page runs in the browser, and not in the container that serves the page.
         if (verdict != Roles.Verdict.DOES_NOT_RUN && !BrowserCode.isTimer(described, repository)) {
           running.add(
-              verdict == Roles.Verdict.RUNS ? described : Roles.withPresumedOwner(described));
+              Roles.marked(described, verdict));
         }
       }
       deployed.add(new Deployed(runner, running));
@@ -287,8 +290,8 @@ public final class HandlersDetector implements Detector {
     return deployed;
   }
 
-  private static void report(
-      List<DescribedHandler> handlers, Needs needs, EvidenceSink.Scoped out) {
+  private void report(List<DescribedHandler> handlers, Needs needs, EvidenceSink sink, Evidence.Source source) {
+EvidenceSink.Scoped out = sink.of(id(), source);
     // Routes for operations, such as health checks and metrics, are no functions of the users.
     List<DescribedHandler> functions =
         handlers.stream()
@@ -303,8 +306,13 @@ public final class HandlersDetector implements Detector {
       if (trigger.kind() != TriggerKind.PROGRAM || described.isMiddleware()) {
         needs.of(described).report(out);
       }
+    HandlerClaims.report(List.of(handler), needsOptIn(described) ? sink.of(OptInSource.NAMES.word(), source) : out);
     }
-    HandlerClaims.report(functions.stream().map(DescribedHandler::handler).toList(), out);
+  }
+
+  /** Pipelines that passed while a name hid a handler must keep passing. */
+  private static boolean needsOptIn(DescribedHandler described) {
+    return described.handler().trigger().options().is(HandlerOption.OWNER_DESPITE_NAME, true);
   }
 
   /** Reports what the route needs that a readiness probe calls. */

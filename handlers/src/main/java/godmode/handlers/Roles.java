@@ -1,5 +1,6 @@
 package godmode.handlers;
 
+import java.util.TreeMap;
 import godmode.code.libraries.LibraryNames;
 import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.evidence.HandlerOption;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Decides which of several containers with the same code runs a handler: the one that starts the
  * worker of its library or names its file, or else one that may load that file and whose name or
- * command fits its trigger.
+ * command fits its trigger. Only what follows without the names is established.
  */
 final class Roles {
 
@@ -43,6 +44,7 @@ final class Roles {
   private final List<Runner> peers;
   private final Set<String> entryFiles;
   private final StartedCode startedCode;
+  private final boolean readsNames;
 
   // What is derived from a container alone is needed again for every file of the application.
   private final IdentityHashMap<Runner, List<List<String>>> commandsByRunner =
@@ -64,9 +66,26 @@ final class Roles {
   /** Whether a container runs a handler. */
   enum Verdict {
     RUNS,
+    RUNS_DESPITE_NAME(HandlerOption.OWNER_DESPITE_NAME),
+    PROBABLY_RUNS(HandlerOption.OWNER_PRESUMED),
     /** It is one of several that start in different ways, and nothing says which runs it. */
-    MAY_RUN,
-    DOES_NOT_RUN
+    MAY_RUN(HandlerOption.OWNER_PRESUMED, HandlerOption.OWNER_AMBIGUOUS),
+    DOES_NOT_RUN;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
+    private final List<HandlerOption> marks;
+
+    Verdict(HandlerOption... marks) {
+      this.marks = List.of(marks);
+    }
+
+    /** Corrects a verdict for which names were read by what the commands alone show. */
+    Verdict given(boolean isShown) {
+      if (isShown) {
+        return this == DOES_NOT_RUN ? RUNS_DESPITE_NAME : RUNS;
+      }
+      return this == RUNS ? PROBABLY_RUNS : this;
+    }
   }
 
   /**
@@ -75,7 +94,8 @@ final class Roles {
    * @param peers the containers that have the same code in one deployment
    * @param entryFiles the files in which any handler of the application starts
    */
-  Roles(List<Runner> peers, Set<String> entryFiles, StartedCode startedCode) {
+  Roles(List<Runner> peers, Set<String> entryFiles, StartedCode startedCode, boolean readsNames) {
+this.readsNames = readsNames;
     this.peers = peers;
     this.entryFiles = entryFiles;
     this.startedCode = startedCode;
@@ -98,26 +118,56 @@ final class Roles {
       return Verdict.DOES_NOT_RUN;
     }
     // Containers with the same command are replicas, so each of them runs the handler.
-    // Routes count as certain for every container that remains a candidate.
+    // So does every container that remains a candidate for a route.
     return handler.kind() == Handler.TriggerKind.ROUTE
             || candidates.stream().map(it -> command(it).toList()).distinct().count() == 1
         ? Verdict.RUNS
         : Verdict.MAY_RUN;
   }
 
-  /** The same handler, where another container may be the one that runs it. */
-  static DescribedHandler withPresumedOwner(DescribedHandler described) {
+  /** Whether the way in which the containers start leaves no doubt that one runs a handler. */
+  boolean shows(Runner runner, DescribedHandler handler) {
+    String library = handler.handler().trigger().library();
+boolean isRoute = handler.kind() == Handler.TriggerKind.ROUTE;
+if (leavesToWorker(runner, handler)) { return false; }
+if (!peers.contains(runner)) { return names(tokens(runner), handler.entryFile()) || (isRoute ? serves(runner) : startsWorker(runner, library)); }
+    if (runner.unit().isPresent()
+        && goProgram(handler.entryFile()).isPresent()
+        && entryFiles.stream().flatMap(it -> goProgram(it).stream()).distinct().count() > 1) {
+      return names(tokens(runner), handler.entryFile());
+    }
+    if (peers.size() == 1) {
+      return role(runner) != Role.TOOL;
+    }
+    List<Runner> candidates = running(handler);
+    if (!candidates.contains(runner)) {
+      return false;
+    }
+    boolean areReplicas = candidates.size() == 1 || candidates.stream().map(startedCode::start).distinct().count() == 1;
+    if (isRoute) {
+      return areReplicas || serves(runner) || where(candidates, startedCode::isReached).equals(List.of(runner));
+    }
+    // The worker of one library says nothing about the consumers of another.
+    return areReplicas && (handler.kind() != Handler.TriggerKind.MESSAGE
+            || startsWorker(runner, library)
+            || commands(runner).stream().allMatch(it -> workerLibrary(it).isEmpty()));
+  }
+
+  /** Whether it starts a web server, and not only in a branch of a script that a peer shares. */
+  private boolean serves(Runner runner) {
+    List<List<String>> started = startedCode.commands(runner);
+    return startsWebServer(runner)
+        || (tokens(runner).stream().anyMatch(it -> Libraries.words().matches("web-servers", it))
+            && (started.size() == 1 || where(peers, it -> startedCode.commands(it).equals(started)).size() < 2));
+  }
+
+  /** The same handler, with what is known about its owner. */
+  static DescribedHandler marked(DescribedHandler described, Verdict verdict) {
     Handler handler = described.handler();
     Handler.Trigger trigger = handler.trigger();
-    HandlerOptions presumed =
-        new HandlerOptions(
-            List.of(
-                new HandlerOptions.Setting(
-                    HandlerOption.OWNER_PRESUMED,
-                    "true",
-                    /* isDefault= */ false,
-                    /* change= */ "",
-                    trigger.at())));
+    HandlerOptions marks =
+        new HandlerOptions(verdict.marks.stream().map(it ->
+                new HandlerOptions.Setting(it, "true", /* isDefault= */ false, /* change= */ "", trigger.at())).toList());
     return described.with(
         new Handler(
             handler.owner(),
@@ -127,7 +177,7 @@ final class Roles {
                 trigger.function(),
                 trigger.broker(),
                 trigger.library(),
-                trigger.options().completedBy(presumed),
+                trigger.options().completedBy(marks),
                 trigger.at()),
             handler.effects(),
             handler.afterFailure()));
@@ -136,8 +186,7 @@ final class Roles {
   /** Whether both its name and its command say that it only prepares or watches the others. */
   private static boolean isTool(Runner runner) {
     return role(runner.name(), /* command= */ "") == Role.TOOL
-        // The words of a runner begin with its name, which is cut off here.
-        && role(/* name= */ "", runner.words().substring(runner.name().length())) == Role.TOOL;
+        && role(/* name= */ "", runner.commandLine()) == Role.TOOL;
   }
 
   /**
@@ -229,11 +278,11 @@ final class Roles {
   }
 
   private static boolean isWorker(List<String> command, String library) {
-    // The location is only a placeholder; the value that is found names the worker's library, such
-    // as Celery.
-    return JobLibraries.worker(command, SourceLocation.startOf(""))
-        .filter(it -> it.value().equalsIgnoreCase(library))
-        .isPresent();
+    return workerLibrary(command).filter(library::equalsIgnoreCase).isPresent();
+  }
+
+  private static Optional<String> workerLibrary(List<String> command) {
+    return JobLibraries.worker(command, SourceLocation.startOf("")).map(it -> it.value());
   }
 
   /** Whether a command in Python starts only another kind of work than that of a handler. */
@@ -241,7 +290,7 @@ final class Roles {
     // The signs below are known only for Python. A command that may start further processes, or
     // that names the handler's file, can run the handler after all.
     return sources.language() == Language.PYTHON
-        && !STARTS_MORE.matcher(runner.words()).find()
+        && !STARTS_MORE.matcher(runner.commandLine()).find()
         && !names(command(runner).toList(), handler.entryFile())
         && (isScriptBesideServer(runner, handler, sources) || isRouteBesideWorker(runner, handler));
   }
@@ -305,7 +354,7 @@ final class Roles {
     String folder = RepositoryPath.name(RepositoryPath.folder(file));
     return peers.stream()
         .filter(it -> role(it) == Role.SERVER)
-        .filter(it -> it.name().equals(folder) || command(it).anyMatch(folder::equals))
+        .filter(it -> name(it).equals(folder) || command(it).anyMatch(folder::equals))
         .toList();
   }
 
@@ -337,7 +386,11 @@ final class Roles {
   }
 
   private Role ownRole(Runner runner) {
-    return ownRoles.computeIfAbsent(runner, it -> role(it.name(), it.words()));
+    return ownRoles.computeIfAbsent(runner, it -> role(name(it), name(it) + it.commandLine()));
+  }
+
+  private String name(Runner runner) {
+    return readsNames ? runner.name() : "";
   }
 
   private static Role role(String name, String command) {

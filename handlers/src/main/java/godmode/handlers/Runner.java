@@ -139,10 +139,9 @@ record Runner(
     return group.flatMap(it -> it.named(host)).map(DeployedUnit::name);
   }
 
-  /** Its name and its command, which tell it from others that have the same code. */
-  String words() {
-    return name
-        + " "
+  /** Its command, with a space before each word. */
+  String commandLine() {
+ return  " "
         + unit.map(it -> String.join(" ", it.command().words())).orElse("").replace('\n', ' ');
   }
 }

@@ -43,19 +43,23 @@ final class SharedContexts {
   /** The containers that are built on a store, a broker or the runtime of another language. */
   private final Set<Owner> withOtherBase = new HashSet<>();
 
+  private final Set<Owner> withUnknownProgram = new HashSet<>();
+
   SharedContexts(ParsedRepository repository, TechnologyLookup catalog, Language language) {
     this.repository = repository;
     this.catalog = catalog;
     this.language = language;
   }
 
-  /** Leaves each owner the files that it runs, and removes the owners that run none. */
-  void divide(Map<Owner, List<SourceFile>> filesByOwner) {
+  /** Leaves each owner the files that it runs, and removes the owners that run none.
+   *
+   * @return the owners with several programs, of which no build step or command picks one
+   */
+  Set<Owner> divide(Map<Owner, List<SourceFile>> filesByOwner) {
     for (Owner owner : filesByOwner.keySet()) {
       BuiltContainer.of(owner, repository).ifPresent(it -> containers.put(owner, it));
     }
-    if (containers.isEmpty()) {
-      return;
+    if (containers.isEmpty()) { return Set.of();
     }
     containers.forEach(
         (owner, container) -> {
@@ -76,8 +80,22 @@ final class SharedContexts {
       divideGo(
           filesByOwner,
           ownersByFile.keySet().stream().sorted(Comparator.comparing(SourceFile::path)).toList());
+    } else {
+containers.forEach((owner, container) -> noteDivisionByName(owner, container, filesByOwner));
+}
+filesByOwner.values().removeIf(List::isEmpty);
+return withUnknownProgram;
+  }
+
+  /** A folder that one container gets for its name is also missing from the others of its build. */
+  private void noteDivisionByName(Owner owner, BuiltContainer container, Map<Owner, List<SourceFile>> filesByOwner) {
+    List<SourceFile> files = filesByOwner.getOrDefault(owner, List.of());
+    if (container.isOnlyNamedAfter(files)) {
+      containers.forEach((other, its) -> {
+        if (other.source().equals(owner.source()) && its.hasBuildOf(container) && !files.equals(filesByOwner.get(other))) {
+          withUnknownProgram.addAll(List.of(owner, other));
+        }});
     }
-    filesByOwner.values().removeIf(List::isEmpty);
   }
 
   /** Keeps the owners that are best known to run a file, if it has several. */
@@ -134,7 +152,9 @@ final class SharedContexts {
     containers.forEach(
         (owner, container) -> {
           if (!withOtherBase.contains(owner)) {
-            programsByOwner.put(owner, container.goPrograms(mainFiles));
+            programsByOwner.put(owner, container.goPrograms(mainFiles, /* readsName= */ true));
+ if (container.copiedPrograms(mainFiles).size() > 1
+   && container.goPrograms(mainFiles, /* readsName= */ false).size() != 1) { withUnknownProgram.add(owner); }
           }
         });
     Set<String> pickedPrograms = new HashSet<>();

@@ -1,5 +1,7 @@
 package godmode.handlers;
 
+import java.util.TreeMap;
+import godmode.detectors.app.clients.ApplicationFolders.Owner;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.catalog.TechnologyLookup;
 import godmode.detectors.deploy.limits.StartedPrograms;
@@ -60,6 +62,24 @@ final class StartedCode {
   /** The commands that the runner's own command leads to. */
   List<List<String>> commands(Runner runner) {
     return runner.unit().map(this::commands).orElse(List.of());
+  }
+
+  /** Whether it publishes a port, or has one for the other containers. */
+  boolean isReached(Runner runner) {
+    return runner.unit().filter(it -> !it.clientPorts().numbers().isEmpty()).isPresent()
+        || built(runner).anyMatch(BuiltContainer::publishesPort);
+  }
+
+  /** What its replicas share. A variable can choose the work, unless it only numbers them. */
+  String start(Runner runner) {
+    return List.of(commands(runner), runner.commandLine(), built(runner).flatMap(BuiltContainer::command).toList(),
+            runner.unit().map(it -> new TreeMap<>(it.variables().values())),
+            runner.unit().stream().flatMap(it -> it.settings().stream()).map(it -> it.value()).sorted().toList())
+        .toString().replaceAll("[1-9]\\d*", "1");
+  }
+
+  private Stream<BuiltContainer> built(Runner runner) {
+    return runner.sources().stream().limit(1).flatMap(it -> BuiltContainer.of(new Owner(runner.name(), it), repository).stream());
   }
 
   /** The commands of the containers that are deployed with the runner. */

@@ -80,14 +80,14 @@ public final class Deliveries {
    * only presumed.
    */
   private Judgment namingAllPossibleOwners(Judgment judgment, ChannelEnd end) {
-    if (!end.hasPresumedOwner()) {
+    if (!end.hasAmbiguousOwner()) {
       return judgment;
     }
     List<String> owners =
         MessagePath.allOf(design).stream()
             .flatMap(path -> path.ends().stream())
             // Ends at the same source line are the same code, attributed to another container.
-            .filter(otherEnd -> otherEnd.hasPresumedOwner() && otherEnd.at().equals(end.at()))
+            .filter(otherEnd -> otherEnd.hasAmbiguousOwner() && otherEnd.at().equals(end.at()))
             .map(otherEnd -> otherEnd.handler().owner())
             .distinct()
             .sorted()

@@ -79,7 +79,11 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
 
   /** Whether another container may be the one that runs its handler. */
   public boolean hasPresumedOwner() {
-    return handler.trigger().options().is(HandlerOption.OWNER_PRESUMED, true);
+    return handler.hasPresumedOwner();
+  }
+
+  public boolean hasAmbiguousOwner() {
+    return handler.trigger().options().is(HandlerOption.OWNER_AMBIGUOUS, true);
   }
 
   boolean expectsReply() {
@@ -130,11 +134,10 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
 
   /** Whether the broker passes what this end sends on to a consumer. */
   boolean reaches(ChannelEnd consumer) {
-    // If the owners of both ends are only presumed, nothing shows a message between two different
+    // If the owners of both ends are ambiguous, nothing shows a message between two different
     // components.
     boolean hasDifferentGuessedOwners =
-        hasPresumedOwner()
-            && consumer.hasPresumedOwner()
+        hasAmbiguousOwner() && consumer.hasAmbiguousOwner()
             && !handler.owner().equals(consumer.handler.owner());
     if (hasDifferentGuessedOwners || !broker.mayBe(consumer.broker)) {
       return false;

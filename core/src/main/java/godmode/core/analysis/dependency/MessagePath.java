@@ -143,6 +143,12 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
     return receiver.map(it -> it.handler().owner()).orElse("");
   }
 
+  /** Whether it is a guess which container sends or receives. */
+  public boolean hasPresumedEnd() {
+    return receiver.filter(ChannelEnd::hasPresumedOwner).isPresent()
+        || (!sends.isEmpty() && sends.stream().allMatch(ChannelEnd::hasPresumedOwner));
+  }
+
   /** Whether all its sends expect a reply, so that their senders notice a loss. */
   public boolean carriesRequests() {
     return !sends.isEmpty() && sends.stream().allMatch(ChannelEnd::expectsReply);
@@ -197,11 +203,12 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
             : dropsWithoutConsumer() ? EdgeType.OPTIONAL : EdgeType.QUEUED,
         Certainty.TRACED
             .guessedUnless(isSentByFunction && !send.expectsReply())
-            .varyingIf(notDurable().isPresent()),
+            .guessedUnless(!send.hasPresumedOwner() && !consumer.hasPresumedOwner())
+.varyingIf(notDurable().isPresent()),
         /* forwards= */ false,
         // The edge is backed by code only if the sending function and the consumer's container are
         // both known. Otherwise, only the connection is known.
-        isSentByFunction && !consumer.hasPresumedOwner()
+        isSentByFunction && !consumer.hasAmbiguousOwner()
             ? Wiring.Basis.FILES
             : Wiring.Basis.CONNECTION,
         consumer() + " receives what " + producer() + " sends to " + send.name(),

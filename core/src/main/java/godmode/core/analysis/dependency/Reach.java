@@ -191,7 +191,8 @@ public final class Reach {
             (start.route().isEmpty() ? Certainty.WRITTEN : Certainty.TRACED)
                 .guessedUnless(!(isQueued && start.isCauseGuessed()))
                 .guessedUnless(!start.access().presumed().contains(start.handler()))
-                .varyingIf(!isOnlyHandler),
+                .guessedUnless(!roles.isPresumedToRun(start.handler(), start.route()))
+.varyingIf(!isOnlyHandler),
             previous));
     return steps;
   }

@@ -1,5 +1,6 @@
 package godmode.core.analysis.dependency;
 
+import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.Service;
 import godmode.core.assembly.evidence.ConnectionKind;
@@ -59,6 +60,7 @@ final class Roles {
   /** The highest port that each publishes; 0 if none is known by its number. */
   private final Map<String, Integer> highestPublishedPorts = new HashMap<>();
 
+  private final Set<List<String>> presumedWork = new HashSet<>();
   private final Set<String> servicesWithBackgroundWork = new HashSet<>();
 
   private final Map<String, Boolean> hasPurposefulRouteById = new ConcurrentHashMap<>();
@@ -69,6 +71,8 @@ final class Roles {
     for (DetectedWiring detected : design.wiring()) {
       if (detected.wiring() instanceof PublishedPort port) {
         highestPublishedPorts.merge(port.owner(), port.number(), Math::max);
+      } else if (detected.wiring() instanceof Handler handler && handler.hasPresumedOwner()) {
+        presumedWork.add(List.of(handler.owner(), handler.trigger().function()));
       } else if (detected.wiring() instanceof Wiring.Entry entry) {
         switch (entry.kind()) {
           case ROUTE ->
@@ -90,6 +94,11 @@ final class Roles {
 
   static Roles of(Design design) {
     return design.derived(Roles.class, Roles::new);
+  }
+
+  /** Whether it is a guess that a service runs a route, a listener or a schedule of its code. */
+  boolean isPresumedToRun(String id, String route) {
+    return !route.isEmpty() && presumedWork.contains(List.of(id, route));
   }
 
   /** Returns the routes in the code of a service. */

@@ -146,6 +146,11 @@ public record Handler(
         afterFailure);
   }
 
+  /** Whether another container may be the one that runs it. */
+  public boolean hasPresumedOwner() {
+    return trigger.options().is(HandlerOption.OWNER_PRESUMED, true);
+  }
+
   public boolean hasUnreadCode() {
     return trigger.options().is(HandlerOption.UNREAD_CODE, true);
   }

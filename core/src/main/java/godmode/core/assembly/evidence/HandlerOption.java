@@ -89,6 +89,10 @@ public enum HandlerOption {
   RESULT_STORE,
   /** Whether several containers have the code, and their commands do not say which runs it. */
   OWNER_PRESUMED,
+  /** Whether not even their names single out one of these containers. */
+  OWNER_AMBIGUOUS,
+  /** Whether a command shows that a container runs the code, although names suggest another. */
+  OWNER_DESPITE_NAME,
   /** On a trigger: whether code that was not read may change what its handler does. */
   UNREAD_CODE,
   /** Seconds that a call waits for its answer, or {@code unlimited}. */

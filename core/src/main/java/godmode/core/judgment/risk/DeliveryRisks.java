@@ -1,5 +1,9 @@
 package godmode.core.judgment.risk;
 
+import godmode.core.analysis.dependency.MessagePath;
+import godmode.core.analysis.dependency.ChannelEnd;
+import godmode.core.analysis.delivery.Judgment;
+import java.util.function.Predicate;
 import godmode.core.analysis.delivery.Delivery;
 import godmode.core.analysis.delivery.DeliveryCause;
 import godmode.core.analysis.delivery.Hazard;
@@ -164,9 +168,19 @@ final class DeliveryRisks {
         // Nor is it certain that a missed notification matters.
         Certainty.TRACED
             .varyingIf(cause.hazard() == Hazard.SENT_BEFORE_COMMIT)
-            .guessedUnless(!first.delivery.isNotification()),
+            .guessedUnless(!first.delivery.isNotification())
+.guessedUnless(!occurrences.stream().allMatch(DeliveryRisks::isInPresumedOwner)),
         text(first),
         Fix.needsDecision(cause.change() + "."),
         occurrences.stream().flatMap(it -> it.cause.evidence().stream()).distinct().toList());
+  }
+
+  private static boolean isInPresumedOwner(Seen seen) {
+    MessagePath path = seen.delivery.path();
+    Predicate<Judgment> hasCause = it -> it.causes().contains(seen.cause);
+    if (seen.delivery.send().filter(hasCause).isPresent()) {
+      return path.sends().stream().allMatch(ChannelEnd::hasPresumedOwner);
+    }
+    return seen.delivery.channel().filter(hasCause).isEmpty() && path.receiver().filter(ChannelEnd::hasPresumedOwner).isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package godmode.core.judgment.risk;
 
+import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.design.Design;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.fact.Confidence;
@@ -158,7 +159,7 @@ final class FindingRisks {
                         Risk.Trigger.valueOf(enumConstantName(cells[2])))));
   }
 
-  private static Certainty certainty(Finding finding) {
+  private Certainty certainty(Finding finding) {
     // One fact is listed once for each of its origins.
     Ground ground =
         !finding.path().isEmpty()
@@ -167,7 +168,14 @@ final class FindingRisks {
                 .map(it -> Ground.ofAny(it.stream().map(SupportingFact::origin).toList()))
                 .reduce(Ground::given)
                 .orElse(Ground.WRITTEN);
-    return Certainty.of(ground).guessedUnless(finding.confidence() != Confidence.POSSIBLE);
+    return Certainty.of(ground).guessedUnless(finding.confidence() != Confidence.POSSIBLE && !isInPresumedOwner(finding));
+  }
+
+  private boolean isInPresumedOwner(Finding finding) {
+    return design.wiring().stream()
+        .anyMatch(it -> it.wiring() instanceof Handler handler && handler.hasPresumedOwner()
+             && handler.owner().equals(finding.component())
+             && finding.path().stream().anyMatch(step -> step.at().equals(handler.trigger().at())));
   }
 
   private static String enumConstantName(String word) {
