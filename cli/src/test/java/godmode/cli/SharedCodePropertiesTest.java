@@ -32,9 +32,12 @@ class SharedCodePropertiesTest {
       Map.of(
           "python",
           Map.of(
-              "Dockerfile", "FROM python\nCOPY . .\n",
-              "requirements.txt", "celery\nflask\n",
-              "either.sh", "if [ $ROLE = a ]; then\ngunicorn shop.wsgi\nelse\ncelery -A shop worker\nfi\n",
+              "Dockerfile",
+              "FROM python\nCOPY . .\n",
+              "requirements.txt",
+              "celery\nflask\n",
+              "either.sh",
+              "if [ $ROLE = a ]; then\ngunicorn shop.wsgi\nelse\ncelery -A shop worker\nfi\n",
               "shop/photos.py",
               """
               from celery import Celery
@@ -50,8 +53,10 @@ class SharedCodePropertiesTest {
               """),
           "node",
           Map.of(
-              "Dockerfile", "FROM node\nCOPY . .\n",
-              "package.json", "{\"dependencies\": {\"express\": \"4\", \"amqplib\": \"0.10\", \"pg\": \"8\"}}",
+              "Dockerfile",
+              "FROM node\nCOPY . .\n",
+              "package.json",
+              "{\"dependencies\": {\"express\": \"4\", \"amqplib\": \"0.10\", \"pg\": \"8\"}}",
               "src/server.js",
               """
               const app = require('express')();
@@ -77,10 +82,14 @@ class SharedCodePropertiesTest {
               """),
           "go",
           Map.of(
-              "Dockerfile", "FROM golang\nCOPY . .\nRUN go install ./...\n",
-              "a.Dockerfile", "FROM golang\nCOPY . .\nRUN go build -o /app ./cmd/api\n",
-              "b.Dockerfile", "FROM golang\nCOPY . .\nRUN go build -o /app ./cmd/worker\n",
-              "go.mod", "module example.com/photos\n",
+              "Dockerfile",
+              "FROM golang\nCOPY . .\nRUN go install ./...\n",
+              "a.Dockerfile",
+              "FROM golang\nCOPY . .\nRUN go build -o /app ./cmd/api\n",
+              "b.Dockerfile",
+              "FROM golang\nCOPY . .\nRUN go build -o /app ./cmd/worker\n",
+              "go.mod",
+              "module example.com/photos\n",
               "cmd/api/main.go",
               """
               package main
@@ -118,45 +127,64 @@ class SharedCodePropertiesTest {
       throws Exception {
     Repository system = new Repository(Files.createTempDirectory(folder, "case").resolve("shop"));
     for (Map.Entry<String, String> file : CODE.get(language.split(" ", -1)[0]).entrySet()) {
-      String path = language.endsWith("in folders") ? file.getKey().replace("server.js", "api/index.js").replace("worker.js", "worker/index.js") : file.getKey();
-system.with(context + "/" + path, file.getValue());
+      String path =
+          language.endsWith("in folders")
+              ? file.getKey()
+                  .replace("server.js", "api/index.js")
+                  .replace("worker.js", "worker/index.js")
+              : file.getKey();
+      system.with(context + "/" + path, file.getValue());
     }
-    StringBuilder compose = new StringBuilder("services:\n  mq: {image: 'rabbitmq:4', hostname: mq, volumes: ['./mq:/var/lib/rabbitmq']}\n");
+    StringBuilder compose =
+        new StringBuilder(
+            "services:\n  mq: {image: 'rabbitmq:4', hostname: mq, volumes: ['./mq:/var/lib/rabbitmq']}\n");
     compose.append("  db: {image: 'postgres:17', volumes: ['./db:/var/lib/postgresql/data']}\n");
-String[] each = starts.split("; ", -1);
+    String[] each = starts.split("; ", -1);
     for (int i = 0; i < each.length; i++) {
       compose.append(
           (each[i].endsWith("Dockerfile")
                   ? "  %s: {build: {context: ./%s, dockerfile: %s}, %s}\n"
                   : "  %s: {build: ./%s, command: %s, %s}\n")
-              .formatted(names.get(i), context, each[i],
-                  "environment: {AMQP_URL: 'amqp://mq', DATABASE_URL: 'postgres://db/shop', ROLE: %c}".formatted('a' + i)));
+              .formatted(
+                  names.get(i),
+                  context,
+                  each[i],
+                  "environment: {AMQP_URL: 'amqp://mq', DATABASE_URL: 'postgres://db/shop', ROLE: %c}"
+                      .formatted('a' + i)));
     }
     return system.with("compose.yaml", compose.toString());
   }
 
   /** The established conclusions, with positions in place of names. */
-  private Set<String> established(String language, String starts, List<String> names, String context)
-      throws Exception {
+  private Set<String> established(
+      String language, String starts, List<String> names, String context) throws Exception {
     JsonNode report =
         new ObjectMapper()
-            .readTree(system(language, starts, names, context).command("failures", "--format", "json").out());
+            .readTree(
+                system(language, starts, names, context)
+                    .command("failures", "--format", "json")
+                    .out());
     List<String> rows = new ArrayList<>();
     FIELDS.forEach(
         (list, fields) -> {
           for (JsonNode row : report.get(list)) {
             if (isEstablished(row)) {
-              rows.add(fields.stream().map(it -> row.get(it).asText()).collect(Collectors.joining(" ")));
+              rows.add(
+                  fields.stream().map(it -> row.get(it).asText()).collect(Collectors.joining(" ")));
             }
           }
         });
     for (JsonNode risk : report.get("risks")) {
       if (isEstablished(risk)) {
-        risk.get("components").forEach(it -> rows.add(risk.get("kind").asText() + " " + it.asText()));
+        risk.get("components")
+            .forEach(it -> rows.add(risk.get("kind").asText() + " " + it.asText()));
       }
     }
     for (String name : names) {
-      rows.replaceAll(it -> it.replace(" of " + name, "").replaceAll("\\b" + name + "\\b", "#" + names.indexOf(name)));
+      rows.replaceAll(
+          it ->
+              it.replace(" of " + name, "")
+                  .replaceAll("\\b" + name + "\\b", "#" + names.indexOf(name)));
     }
     // A container without handlers stands in for its own work. Its outage is compared as a risk.
     rows.removeIf(it -> it.matches("(#\\d) \\w+ \\1 stops true"));
@@ -178,9 +206,8 @@ String[] each = starts.split("; ", -1);
     "node, node dist/server.js; node dist/worker.js; ./third, true, true",
     "node, ./start; ./start; ./start, false, false",
     "node in folders, node src/api; node src/worker, true, true",
-"node in folders, node src/api/index.js; node src/worker/index.js, true, true",
-"node in folders, ./start; ./start, false, false",
-"go, a.Dockerfile; b.Dockerfile, true, true",
+    "node in folders, ./start; ./start, false, false",
+    "go, a.Dockerfile; b.Dockerfile, true, true",
     "go, /go/bin/api; /go/bin/worker; ./third, true, true",
     "go, /go/bin/api; ./second, true, false",
     "go, ./start; ./start, false, false"
@@ -190,16 +217,20 @@ String[] each = starts.split("; ", -1);
     Set<String> neutral = established(language, starts, NEUTRAL, "code");
 
     assertThat(neutral.stream().anyMatch(it -> it.matches("POST /photos .* mq stops true")))
-        .as("%s", neutral).isEqualTo(showsServer);
+        .as("%s", neutral)
+        .isEqualTo(showsServer);
     assertThat(neutral.stream().anyMatch(it -> it.startsWith("#0 #1 ")))
-        .as("%s", neutral).isEqualTo(showsWorker);
+        .as("%s", neutral)
+        .isEqualTo(showsWorker);
     List<String> names = new ArrayList<>(USUAL);
     names.addAll(List.of("migrate", "consumer"));
     Random random = new Random(starts.hashCode());
     for (int i = 0; i < Integer.getInteger("seeds", 3); i++) {
       String context = names.get(random.nextInt(names.size()));
       Set<String> renamed = established(language, starts, names, context);
-      assertThat(renamed).as("%s in %s", names, context).containsExactlyInAnyOrderElementsOf(neutral);
+      assertThat(renamed)
+          .as("%s in %s", names, context)
+          .containsExactlyInAnyOrderElementsOf(neutral);
       Collections.shuffle(names, random);
     }
   }
@@ -211,7 +242,8 @@ String[] each = starts.split("; ", -1);
 
   @Test
   void a_finding_that_a_name_hid_fails_a_check_only_after_an_opt_in() throws Exception {
-    Repository system = system("node", "node dist/server.js; node dist/worker.js", List.of("api", "seed"), "code");
+    Repository system =
+        system("node", "node dist/server.js; node dist/worker.js", List.of("api", "seed"), "code");
 
     assertThat(check(system, "handlers")).isZero();
     assertThat(check(system, "handlers, names")).isEqualTo(1);

@@ -25,7 +25,8 @@ record Application(
     Language language,
     List<SourceFile> files,
     List<ApplicationFolders.Owner> owners,
-    List<ApplicationFolders.Owner> presumedOwners, List<ApplicationFolders.Owner> withUnknownProgram) {
+    List<ApplicationFolders.Owner> presumedOwners,
+    List<ApplicationFolders.Owner> withUnknownProgram) {
 
   /** Creates an application whose owners are still to be added. */
   Application(Language language, List<SourceFile> files) {
@@ -46,7 +47,13 @@ record Application(
   }
 
   boolean isProgramKnown(Runner runner) {
-    return withUnknownProgram.stream().noneMatch(it -> it.id().equals(runner.name()) && runner.sources().stream().map(Evidence.Source::unit).anyMatch(it.source().unit()::equals));
+    return withUnknownProgram.stream()
+        .noneMatch(
+            it ->
+                it.id().equals(runner.name())
+                    && runner.sources().stream()
+                        .map(Evidence.Source::unit)
+                        .anyMatch(it.source().unit()::equals));
   }
 
   /** The version of a library, or the requirement for it, in the dependency files of the code. */

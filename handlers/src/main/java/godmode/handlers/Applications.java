@@ -71,7 +71,8 @@ final class Applications {
         unownedByFolder.computeIfAbsent(moduleFolder(file), unused -> new ArrayList<>()).add(file);
       }
     }
-    Set<ApplicationFolders.Owner> withUnknownProgram = new SharedContexts(repository, catalog, language).divide(filesByOwner);
+    Set<ApplicationFolders.Owner> withUnknownProgram =
+        new SharedContexts(repository, catalog, language).divide(filesByOwner);
     // Owners with the same files run one application.
     Map<List<String>, Application> byPaths = new LinkedHashMap<>();
     filesByOwner.forEach(
@@ -83,7 +84,7 @@ final class Applications {
                 .owners()
                 .add(owner));
     List<Application> applications = new ArrayList<>(byPaths.values());
-applications.forEach(it -> it.withUnknownProgram().addAll(withUnknownProgram));
+    applications.forEach(it -> it.withUnknownProgram().addAll(withUnknownProgram));
     unownedByFolder.forEach(
         (folder, ownFiles) -> {
           // Unowned code is an application if it is no library of another module, and is all the

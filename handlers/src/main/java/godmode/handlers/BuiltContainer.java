@@ -167,7 +167,9 @@ final class BuiltContainer {
             candidates.stream().filter(it -> hasName(command, it)).toList(),
             copiedPrograms.stream().filter(it -> buildsContext && it.equals(context)).toList(),
             // The Compose service has the program's name.
-            candidates.stream().filter(it -> readsName && hasName(List.of(service.name()), it)).toList(),
+            candidates.stream()
+                .filter(it -> readsName && hasName(List.of(service.name()), it))
+                .toList(),
             builtPrograms,
             // The image gets the source of a single program, and has a step that can compile it.
             pickedPrograms.size() == 1 && mayCompile ? pickedPrograms : List.<String>of(),
@@ -178,17 +180,25 @@ final class BuiltContainer {
   }
 
   List<String> copiedPrograms(List<SourceFile> mainFiles) {
- return mainFiles.stream().filter(it -> has(it) && (context.isEmpty() || it.path().startsWith(context + "/"))).map(SourceFile::folder).distinct().toList();
+    return mainFiles.stream()
+        .filter(it -> has(it) && (context.isEmpty() || it.path().startsWith(context + "/")))
+        .map(SourceFile::folder)
+        .distinct()
+        .toList();
   }
 
   /** Whether a folder of these files has the name of its service, which its command lacks. */
   boolean isOnlyNamedAfter(List<SourceFile> files) {
     return command().noneMatch(it -> it.contains(service.name()))
-        && files.stream().anyMatch(it -> ("/" + it.path()).indexOf("/" + service.name() + "/", context.length()) >= 0);
+        && files.stream()
+            .anyMatch(
+                it -> ("/" + it.path()).indexOf("/" + service.name() + "/", context.length()) >= 0);
   }
 
   boolean hasBuildOf(BuiltContainer other) {
-    return context.equals(other.context) && dockerfile.steps().equals(other.dockerfile.steps()) && paths.prefixes().equals(other.paths.prefixes());
+    return context.equals(other.context)
+        && dockerfile.steps().equals(other.dockerfile.steps())
+        && paths.prefixes().equals(other.paths.prefixes());
   }
 
   boolean publishesPort() {

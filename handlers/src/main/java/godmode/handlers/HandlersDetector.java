@@ -1,7 +1,5 @@
 package godmode.handlers;
 
-import godmode.core.judgment.review.OptInSource;
-import godmode.core.assembly.evidence.HandlerOption;
 import com.google.auto.service.AutoService;
 import godmode.core.analysis.delivery.rules.HandlerClaims;
 import godmode.core.analysis.delivery.rules.HeldTasks;
@@ -11,10 +9,12 @@ import godmode.core.assembly.evidence.EvidenceSink;
 import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.evidence.Handler.Trigger;
 import godmode.core.assembly.evidence.Handler.TriggerKind;
+import godmode.core.assembly.evidence.HandlerOption;
 import godmode.core.assembly.evidence.ObservedValue;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.catalog.TechnologyLookup;
 import godmode.core.facts.fact.SourceLocation;
+import godmode.core.judgment.review.OptInSource;
 import godmode.detectors.Detector;
 import godmode.detectors.deploy.common.ReadinessProbe;
 import godmode.formats.ParallelExecutor;
@@ -184,7 +184,12 @@ public final class HandlersDetector implements Detector {
     // which component runs the code.
     List<Deployed> withCertainOwner =
         deployed.stream().filter(it -> !application.isPresumed(it.runner())).toList();
-    withCertainOwner.forEach(it -> directions.report(it.runner(), it.handlers().stream().filter(handler -> !needsOptIn(handler)).toList(), sink));
+    withCertainOwner.forEach(
+        it ->
+            directions.report(
+                it.runner(),
+                it.handlers().stream().filter(handler -> !needsOptIn(handler)).toList(),
+                sink));
     withCertainOwner.forEach(it -> reportHeldTasks(it.runner(), deployed, sink));
     // A module that runs in an image would be listed twice if it also ran by itself.
     return deployed.stream()
@@ -264,7 +269,12 @@ public final class HandlersDetector implements Detector {
       // Handlers of one kind in one file run in the same containers.
       Map<List<Object>, Roles.Verdict> verdicts = new HashMap<>();
       Roles roles = new Roles(peers, entryFiles, startedCode, /* readsNames= */ true);
-Roles nameless = new Roles(peers.stream().filter(application::isProgramKnown).toList(), entryFiles, startedCode, /* readsNames= */ false);
+      Roles nameless =
+          new Roles(
+              peers.stream().filter(application::isProgramKnown).toList(),
+              entryFiles,
+              startedCode,
+              /* readsNames= */ false);
       List<DescribedHandler> running = new ArrayList<>();
       for (DescribedHandler described : handlers) {
         Trigger trigger = described.handler().trigger();
@@ -281,8 +291,7 @@ Roles nameless = new Roles(peers.stream().filter(application::isProgramKnown).to
                         : roles.of(runner, described).given(nameless.shows(runner, described)));
         // A timer in a web page runs in the browser, and not in the container that serves the page.
         if (verdict != Roles.Verdict.DOES_NOT_RUN && !BrowserCode.isTimer(described, repository)) {
-          running.add(
-              Roles.marked(described, verdict));
+          running.add(Roles.marked(described, verdict));
         }
       }
       deployed.add(new Deployed(runner, running));
@@ -290,8 +299,9 @@ Roles nameless = new Roles(peers.stream().filter(application::isProgramKnown).to
     return deployed;
   }
 
-  private void report(List<DescribedHandler> handlers, Needs needs, EvidenceSink sink, Evidence.Source source) {
-EvidenceSink.Scoped out = sink.of(id(), source);
+  private void report(
+      List<DescribedHandler> handlers, Needs needs, EvidenceSink sink, Evidence.Source source) {
+    EvidenceSink.Scoped out = sink.of(id(), source);
     // Routes for operations, such as health checks and metrics, are no functions of the users.
     List<DescribedHandler> functions =
         handlers.stream()
@@ -306,7 +316,9 @@ EvidenceSink.Scoped out = sink.of(id(), source);
       if (trigger.kind() != TriggerKind.PROGRAM || described.isMiddleware()) {
         needs.of(described).report(out);
       }
-    HandlerClaims.report(List.of(handler), needsOptIn(described) ? sink.of(OptInSource.NAMES.word(), source) : out);
+      HandlerClaims.report(
+          List.of(handler),
+          needsOptIn(described) ? sink.of(OptInSource.NAMES.word(), source) : out);
     }
   }
 

@@ -1,6 +1,5 @@
 package godmode.handlers;
 
-import java.util.TreeMap;
 import godmode.code.libraries.LibraryNames;
 import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.evidence.HandlerOption;
@@ -95,7 +94,7 @@ final class Roles {
    * @param entryFiles the files in which any handler of the application starts
    */
   Roles(List<Runner> peers, Set<String> entryFiles, StartedCode startedCode, boolean readsNames) {
-this.readsNames = readsNames;
+    this.readsNames = readsNames;
     this.peers = peers;
     this.entryFiles = entryFiles;
     this.startedCode = startedCode;
@@ -128,9 +127,14 @@ this.readsNames = readsNames;
   /** Whether the way in which the containers start leaves no doubt that one runs a handler. */
   boolean shows(Runner runner, DescribedHandler handler) {
     String library = handler.handler().trigger().library();
-boolean isRoute = handler.kind() == Handler.TriggerKind.ROUTE;
-if (leavesToWorker(runner, handler)) { return false; }
-if (!peers.contains(runner)) { return names(tokens(runner), handler.entryFile()) || (isRoute ? serves(runner) : startsWorker(runner, library)); }
+    boolean isRoute = handler.kind() == Handler.TriggerKind.ROUTE;
+    if (leavesToWorker(runner, handler)) {
+      return false;
+    }
+    if (!peers.contains(runner)) {
+      return names(tokens(runner), handler.entryFile())
+          || (isRoute ? serves(runner) : startsWorker(runner, library));
+    }
     if (runner.unit().isPresent()
         && goProgram(handler.entryFile()).isPresent()
         && entryFiles.stream().flatMap(it -> goProgram(it).stream()).distinct().count() > 1) {
@@ -143,12 +147,17 @@ if (!peers.contains(runner)) { return names(tokens(runner), handler.entryFile())
     if (!candidates.contains(runner)) {
       return false;
     }
-    boolean areReplicas = candidates.size() == 1 || candidates.stream().map(startedCode::start).distinct().count() == 1;
+    boolean areReplicas =
+        candidates.size() == 1
+            || candidates.stream().map(startedCode::start).distinct().count() == 1;
     if (isRoute) {
-      return areReplicas || serves(runner) || where(candidates, startedCode::isReached).equals(List.of(runner));
+      return areReplicas
+          || serves(runner)
+          || where(candidates, startedCode::isReached).equals(List.of(runner));
     }
     // The worker of one library says nothing about the consumers of another.
-    return areReplicas && (handler.kind() != Handler.TriggerKind.MESSAGE
+    return areReplicas
+        && (handler.kind() != Handler.TriggerKind.MESSAGE
             || startsWorker(runner, library)
             || commands(runner).stream().allMatch(it -> workerLibrary(it).isEmpty()));
   }
@@ -158,7 +167,8 @@ if (!peers.contains(runner)) { return names(tokens(runner), handler.entryFile())
     List<List<String>> started = startedCode.commands(runner);
     return startsWebServer(runner)
         || (tokens(runner).stream().anyMatch(it -> Libraries.words().matches("web-servers", it))
-            && (started.size() == 1 || where(peers, it -> startedCode.commands(it).equals(started)).size() < 2));
+            && (started.size() == 1
+                || where(peers, it -> startedCode.commands(it).equals(started)).size() < 2));
   }
 
   /** The same handler, with what is known about its owner. */
@@ -166,8 +176,13 @@ if (!peers.contains(runner)) { return names(tokens(runner), handler.entryFile())
     Handler handler = described.handler();
     Handler.Trigger trigger = handler.trigger();
     HandlerOptions marks =
-        new HandlerOptions(verdict.marks.stream().map(it ->
-                new HandlerOptions.Setting(it, "true", /* isDefault= */ false, /* change= */ "", trigger.at())).toList());
+        new HandlerOptions(
+            verdict.marks.stream()
+                .map(
+                    it ->
+                        new HandlerOptions.Setting(
+                            it, "true", /* isDefault= */ false, /* change= */ "", trigger.at()))
+                .toList());
     return described.with(
         new Handler(
             handler.owner(),

@@ -141,7 +141,7 @@ record Runner(
 
   /** Its command, with a space before each word. */
   String commandLine() {
- return  " "
+    return " "
         + unit.map(it -> String.join(" ", it.command().words())).orElse("").replace('\n', ' ');
   }
 }

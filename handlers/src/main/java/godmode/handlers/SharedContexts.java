@@ -51,7 +51,8 @@ final class SharedContexts {
     this.language = language;
   }
 
-  /** Leaves each owner the files that it runs, and removes the owners that run none.
+  /**
+   * Leaves each owner the files that it runs, and removes the owners that run none.
    *
    * @return the owners with several programs, of which no build step or command picks one
    */
@@ -59,7 +60,8 @@ final class SharedContexts {
     for (Owner owner : filesByOwner.keySet()) {
       BuiltContainer.of(owner, repository).ifPresent(it -> containers.put(owner, it));
     }
-    if (containers.isEmpty()) { return Set.of();
+    if (containers.isEmpty()) {
+      return Set.of();
     }
     containers.forEach(
         (owner, container) -> {
@@ -81,20 +83,25 @@ final class SharedContexts {
           filesByOwner,
           ownersByFile.keySet().stream().sorted(Comparator.comparing(SourceFile::path)).toList());
     } else {
-containers.forEach((owner, container) -> noteDivisionByName(owner, container, filesByOwner));
-}
-filesByOwner.values().removeIf(List::isEmpty);
-return withUnknownProgram;
+      containers.forEach((owner, container) -> noteDivisionByName(owner, container, filesByOwner));
+    }
+    filesByOwner.values().removeIf(List::isEmpty);
+    return withUnknownProgram;
   }
 
   /** A folder that one container gets for its name is also missing from the others of its build. */
-  private void noteDivisionByName(Owner owner, BuiltContainer container, Map<Owner, List<SourceFile>> filesByOwner) {
+  private void noteDivisionByName(
+      Owner owner, BuiltContainer container, Map<Owner, List<SourceFile>> filesByOwner) {
     List<SourceFile> files = filesByOwner.getOrDefault(owner, List.of());
     if (container.isOnlyNamedAfter(files)) {
-      containers.forEach((other, its) -> {
-        if (other.source().equals(owner.source()) && its.hasBuildOf(container) && !files.equals(filesByOwner.get(other))) {
-          withUnknownProgram.addAll(List.of(owner, other));
-        }});
+      containers.forEach(
+          (other, its) -> {
+            if (other.source().equals(owner.source())
+                && its.hasBuildOf(container)
+                && !files.equals(filesByOwner.get(other))) {
+              withUnknownProgram.addAll(List.of(owner, other));
+            }
+          });
     }
   }
 
@@ -153,8 +160,10 @@ return withUnknownProgram;
         (owner, container) -> {
           if (!withOtherBase.contains(owner)) {
             programsByOwner.put(owner, container.goPrograms(mainFiles, /* readsName= */ true));
- if (container.copiedPrograms(mainFiles).size() > 1
-   && container.goPrograms(mainFiles, /* readsName= */ false).size() != 1) { withUnknownProgram.add(owner); }
+            if (container.copiedPrograms(mainFiles).size() > 1
+                && container.goPrograms(mainFiles, /* readsName= */ false).size() != 1) {
+              withUnknownProgram.add(owner);
+            }
           }
         });
     Set<String> pickedPrograms = new HashSet<>();

@@ -1,9 +1,8 @@
 package godmode.handlers;
 
-import java.util.TreeMap;
-import godmode.detectors.app.clients.ApplicationFolders.Owner;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.catalog.TechnologyLookup;
+import godmode.detectors.app.clients.ApplicationFolders.Owner;
 import godmode.detectors.deploy.limits.StartedPrograms;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.formats.ParsedRepository;
@@ -15,6 +14,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,14 +72,24 @@ final class StartedCode {
 
   /** What its replicas share. A variable can choose the work, unless it only numbers them. */
   String start(Runner runner) {
-    return List.of(commands(runner), runner.commandLine(), built(runner).flatMap(BuiltContainer::command).toList(),
+    return List.of(
+            commands(runner),
+            runner.commandLine(),
+            built(runner).flatMap(BuiltContainer::command).toList(),
             runner.unit().map(it -> new TreeMap<>(it.variables().values())),
-            runner.unit().stream().flatMap(it -> it.settings().stream()).map(it -> it.value()).sorted().toList())
-        .toString().replaceAll("[1-9]\\d*", "1");
+            runner.unit().stream()
+                .flatMap(it -> it.settings().stream())
+                .map(it -> it.value())
+                .sorted()
+                .toList())
+        .toString()
+        .replaceAll("[1-9]\\d*", "1");
   }
 
   private Stream<BuiltContainer> built(Runner runner) {
-    return runner.sources().stream().limit(1).flatMap(it -> BuiltContainer.of(new Owner(runner.name(), it), repository).stream());
+    return runner.sources().stream()
+        .limit(1)
+        .flatMap(it -> BuiltContainer.of(new Owner(runner.name(), it), repository).stream());
   }
 
   /** The commands of the containers that are deployed with the runner. */

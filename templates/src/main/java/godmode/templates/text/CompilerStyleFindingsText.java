@@ -1,6 +1,5 @@
 package godmode.templates.text;
 
-import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.facts.fact.Confidence;
 import godmode.core.facts.fact.SourceLocation;
@@ -11,8 +10,6 @@ import godmode.templates.FindingGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Prints findings as a compiler does: location, severity and problem, followed by the source line
@@ -23,8 +20,6 @@ final class CompilerStyleFindingsText {
 
   /** The number of further subjects of a group that are named. */
   private static final int NAMED_MAX = 3;
-
-  
 
   private final SourceLines sources;
   private final WrappingTextBuilder output;
@@ -60,8 +55,6 @@ final class CompilerStyleFindingsText {
       output.paragraph(output.ink()::faint, INDENT, "Also: " + describeOthers(similarFindings));
     }
   }
-
-  
 
   private void printHeadline(Finding finding, Optional<SourceLocation> location) {
 

@@ -91,7 +91,9 @@ public record Delivery(
 
   /** One traced loss settles a path, whereas ruling losses out takes all of its stages. */
   public Ground ground() {
-    return guarantee() != Guarantee.UNKNOWN && !path.hasPresumedEnd() && (notFound().isEmpty() || !whole().losses().isEmpty())
+    return guarantee() != Guarantee.UNKNOWN
+            && !path.hasPresumedEnd()
+            && (notFound().isEmpty() || !whole().losses().isEmpty())
         ? Ground.TRACED
         : Ground.GUESSED;
   }

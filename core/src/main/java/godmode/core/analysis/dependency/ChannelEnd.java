@@ -137,7 +137,8 @@ public record ChannelEnd(Handler handler, OptionalInt send, Broker broker, Strin
     // If the owners of both ends are ambiguous, nothing shows a message between two different
     // components.
     boolean hasDifferentGuessedOwners =
-        hasAmbiguousOwner() && consumer.hasAmbiguousOwner()
+        hasAmbiguousOwner()
+            && consumer.hasAmbiguousOwner()
             && !handler.owner().equals(consumer.handler.owner());
     if (hasDifferentGuessedOwners || !broker.mayBe(consumer.broker)) {
       return false;

@@ -364,12 +364,13 @@ final class EdgeBuilder {
         : Stream.empty();
   }
 
-  private Stream<Edge> edges(
-      Wiring.Need need, List<String> targets, DetectedWiring detected) {
+  private Stream<Edge> edges(Wiring.Need need, List<String> targets, DetectedWiring detected) {
     // If several targets fit, it is unknown which one the source uses. The type UNKNOWN means that
     // only an address is known, which does not prove a use.
     Certainty certainty =
-        certaintyOf(need).guessedUnless(need.type() != EdgeType.UNKNOWN && targets.size() == 1).guessedUnless(!roles.isPresumedToRun(need.source(), need.route()));
+        certaintyOf(need)
+            .guessedUnless(need.type() != EdgeType.UNKNOWN && targets.size() == 1)
+            .guessedUnless(!roles.isPresumedToRun(need.source(), need.route()));
     return targets.stream()
         .map(
             target ->

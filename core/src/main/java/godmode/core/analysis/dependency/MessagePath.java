@@ -204,7 +204,7 @@ public record MessagePath(List<ChannelEnd> sends, Optional<ChannelEnd> receiver)
         Certainty.TRACED
             .guessedUnless(isSentByFunction && !send.expectsReply())
             .guessedUnless(!send.hasPresumedOwner() && !consumer.hasPresumedOwner())
-.varyingIf(notDurable().isPresent()),
+            .varyingIf(notDurable().isPresent()),
         /* forwards= */ false,
         // The edge is backed by code only if the sending function and the consumer's container are
         // both known. Otherwise, only the connection is known.

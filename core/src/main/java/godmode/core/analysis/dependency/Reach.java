@@ -192,7 +192,7 @@ public final class Reach {
                 .guessedUnless(!(isQueued && start.isCauseGuessed()))
                 .guessedUnless(!start.access().presumed().contains(start.handler()))
                 .guessedUnless(!roles.isPresumedToRun(start.handler(), start.route()))
-.varyingIf(!isOnlyHandler),
+                .varyingIf(!isOnlyHandler),
             previous));
     return steps;
   }

@@ -1,10 +1,10 @@
 package godmode.core.analysis.dependency;
 
-import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.Service;
 import godmode.core.assembly.evidence.ConnectionKind;
 import godmode.core.assembly.evidence.DetectedWiring;
+import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.evidence.PublishedPort;
 import godmode.core.assembly.evidence.Wiring;
 import godmode.core.assembly.naming.RouteMeaning;

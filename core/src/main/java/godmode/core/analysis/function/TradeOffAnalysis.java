@@ -209,7 +209,13 @@ final class TradeOffAnalysis {
     return Optional.of(path.consumer())
         .filter(it -> !it.isEmpty())
         .or(() -> path.broker().map(Cluster::id))
-        .map(it -> new Lag(Lag.Kind.QUEUED_WORK, it, Certainty.TRACED.guessedUnless(!path.hasPresumedEnd()), List.of(send.at())));
+        .map(
+            it ->
+                new Lag(
+                    Lag.Kind.QUEUED_WORK,
+                    it,
+                    Certainty.TRACED.guessedUnless(!path.hasPresumedEnd()),
+                    List.of(send.at())));
   }
 
   private boolean hasOutcome(ComponentNeed need, Fault fault, Predicate<FailureOutcome> condition) {

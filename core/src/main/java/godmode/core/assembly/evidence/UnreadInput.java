@@ -41,8 +41,6 @@ public record UnreadInput(
     return new UnreadInput(at, why, isDetail, /* isAdvisory= */ true, isLeftOut, isCode);
   }
 
-  
-
   @Override
   public int compareTo(UnreadInput other) {
     int byPlace = at.compareTo(other.at);

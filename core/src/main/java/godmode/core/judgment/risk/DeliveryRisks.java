@@ -1,12 +1,11 @@
 package godmode.core.judgment.risk;
 
-import godmode.core.analysis.dependency.MessagePath;
-import godmode.core.analysis.dependency.ChannelEnd;
-import godmode.core.analysis.delivery.Judgment;
-import java.util.function.Predicate;
 import godmode.core.analysis.delivery.Delivery;
 import godmode.core.analysis.delivery.DeliveryCause;
 import godmode.core.analysis.delivery.Hazard;
+import godmode.core.analysis.delivery.Judgment;
+import godmode.core.analysis.dependency.ChannelEnd;
+import godmode.core.analysis.dependency.MessagePath;
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.facts.fact.Certainty;
@@ -19,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -169,7 +169,7 @@ final class DeliveryRisks {
         Certainty.TRACED
             .varyingIf(cause.hazard() == Hazard.SENT_BEFORE_COMMIT)
             .guessedUnless(!first.delivery.isNotification())
-.guessedUnless(!occurrences.stream().allMatch(DeliveryRisks::isInPresumedOwner)),
+            .guessedUnless(!occurrences.stream().allMatch(DeliveryRisks::isInPresumedOwner)),
         text(first),
         Fix.needsDecision(cause.change() + "."),
         occurrences.stream().flatMap(it -> it.cause.evidence().stream()).distinct().toList());
@@ -181,6 +181,7 @@ final class DeliveryRisks {
     if (seen.delivery.send().filter(hasCause).isPresent()) {
       return path.sends().stream().allMatch(ChannelEnd::hasPresumedOwner);
     }
-    return seen.delivery.channel().filter(hasCause).isEmpty() && path.receiver().filter(ChannelEnd::hasPresumedOwner).isPresent();
+    return seen.delivery.channel().filter(hasCause).isEmpty()
+        && path.receiver().filter(ChannelEnd::hasPresumedOwner).isPresent();
   }
 }

@@ -1,7 +1,7 @@
 package godmode.core.judgment.risk;
 
-import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.design.Design;
+import godmode.core.assembly.evidence.Handler;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.fact.Confidence;
 import godmode.core.facts.fact.Ground;
@@ -168,14 +168,19 @@ final class FindingRisks {
                 .map(it -> Ground.ofAny(it.stream().map(SupportingFact::origin).toList()))
                 .reduce(Ground::given)
                 .orElse(Ground.WRITTEN);
-    return Certainty.of(ground).guessedUnless(finding.confidence() != Confidence.POSSIBLE && !isInPresumedOwner(finding));
+    return Certainty.of(ground)
+        .guessedUnless(finding.confidence() != Confidence.POSSIBLE && !isInPresumedOwner(finding));
   }
 
   private boolean isInPresumedOwner(Finding finding) {
     return design.wiring().stream()
-        .anyMatch(it -> it.wiring() instanceof Handler handler && handler.hasPresumedOwner()
-             && handler.owner().equals(finding.component())
-             && finding.path().stream().anyMatch(step -> step.at().equals(handler.trigger().at())));
+        .anyMatch(
+            it ->
+                it.wiring() instanceof Handler handler
+                    && handler.hasPresumedOwner()
+                    && handler.owner().equals(finding.component())
+                    && finding.path().stream()
+                        .anyMatch(step -> step.at().equals(handler.trigger().at())));
   }
 
   private static String enumConstantName(String word) {

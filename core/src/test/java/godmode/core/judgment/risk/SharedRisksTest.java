@@ -65,7 +65,8 @@ class SharedRisksTest {
   void a_reason_of_one_component_is_not_claimed_for_all() {
     assertThat(
             join(risk("a", "it has no volume", MOUNT), risk("b", "it uses tmpfs", MOUNT)).message())
-        .isEqualTo("Each of a and b loses its data: for example, a is affected because it has no volume");
+        .isEqualTo(
+            "Each of a and b loses its data: for example, a is affected because it has no volume");
   }
 
   @Test
