@@ -125,4 +125,15 @@ class FirstScreenRunTest {
         .containsIgnoringWhitespaces("chores.py may back it up, and crontab runs it at 0 3 * * *")
         .doesNotContain("No backup of db");
   }
+
+  @Test
+  void a_guessed_store_is_a_question_about_its_product() throws Exception {
+    Repository shop =
+        new Repository(folder)
+            .with("compose.yaml", "services: {db: {image: acme/p, expose: [5432]}}");
+
+    assertThat(shop.command("failures").out())
+        .containsIgnoringWhitespaces("Does db run postgresql?")
+        .doesNotContain("backed up?", "Rehearse restoring");
+  }
 }

@@ -44,6 +44,13 @@ final class Questions {
     List<StoreSafety> read =
         data.stream()
             .filter(
+                it ->
+                    analysis
+                        .design()
+                        .cluster(it.component())
+                        .filter(Cluster::isProductGuessed)
+                        .isEmpty())
+            .filter(
                 store ->
                     store.recovery().stream()
                         .allMatch(it -> Collections.disjoint(it.evidence(), unreadPlaces)))
@@ -51,6 +58,7 @@ final class Questions {
     List<StoreRecovery> recoveries = read.stream().flatMap(it -> it.recovery().stream()).toList();
     return Stream.of(
             elsewhere(analysis.databasesElsewhere()),
+            product(analysis),
             backup(recoveries),
             read.stream()
                 .flatMap(it -> it.onNodeLoss().stream())
@@ -72,6 +80,19 @@ final class Questions {
                     .toList()))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  private static Optional<String> product(SystemAnalysis analysis) {
+    return analysis.design().clusters().stream()
+        .filter(Cluster::isProductGuessed)
+        .flatMap(
+            store ->
+                store.technology().stream()
+                    .map(
+                        it ->
+                            "Does %s run %s? The files leave it open. Confirm it in the design record: stores.%s.technology"
+                                .formatted(store.id(), it.id(), store.id())))
+        .findFirst();
   }
 
   private static Optional<String> elsewhere(List<Cluster> databases) {

@@ -19,7 +19,7 @@ public enum OptInSource {
   LIMITS("findings that compare the limits at both ends of a connection"),
   CAPACITY(
       "findings that rest on App Service plans, spot capacity or instances with unknown names"),
-  NAMES("findings about services and built folders that are named like setup jobs or tests");
+  NAMES("findings about services, stores and built folders whose names suggest something else");
 
   /** The findings that rest on this source, as a noun phrase. */
   private final String findings;

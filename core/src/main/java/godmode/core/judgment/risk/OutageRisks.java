@@ -157,6 +157,7 @@ final class OutageRisks {
     List<String> stores =
         weaknesses.stream()
             .filter(it -> DependencyGraph.typeOf(it.node) == ComponentType.DATABASE)
+            .filter(it -> !it.node.isDataGuessed())
             .map(it -> it.node.id())
             .toList();
     String verb = ImpactWords.verb(ids.size(), /* certain= */ true, "stop");
