@@ -206,6 +206,8 @@ class SharedCodePropertiesTest {
     "node, node dist/server.js; node dist/worker.js; ./third, true, true",
     "node, ./start; ./start; ./start, false, false",
     "node in folders, node src/api; node src/worker, true, true",
+    "node in folders, node src/api/index.js; node src/worker/index.js, true, true",
+    "node in folders, node src/api/index.js; ./second, true, false",
     "node in folders, ./start; ./start, false, false",
     "go, a.Dockerfile; b.Dockerfile, true, true",
     "go, /go/bin/api; /go/bin/worker; ./third, true, true",

@@ -17,14 +17,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,17 +30,10 @@ import java.util.stream.Stream;
  * source files that each of them runs.
  */
 public final class ContainersBuiltFromModule {
-  /** Folders that have one program in each subfolder. */
-  private static final Pattern PROGRAM_PARENT_FOLDERS =
-      Pattern.compile("(?i)cmd|apps?|services?|packages|src|bin|functions|projects|microservices");
 
   /** Matches the path of a source file, such as {@code cmd/api/main.go}. */
   private static final Pattern SOURCE_FILE =
       Pattern.compile(".*\\.(js|mjs|cjs|ts|tsx|py|go|rb|php|rs|cs|kt|scala|java|exs?)");
-
-  /** Dockerfile folders that do not identify a program. */
-  private static final Pattern GENERIC_DOCKERFILE_FOLDER =
-      Pattern.compile("(?i)(.*/)?(docker(files?)?|build|deploy(ments?)?|images?|infra|\\.\\w+)");
 
   /** Matches the image of a web server, such as {@code nginx:1.27} or {@code library/httpd}. */
   private static final Pattern WEB_SERVER =
@@ -120,7 +111,13 @@ public final class ContainersBuiltFromModule {
         Optional<String> context =
             build.flatMap(it -> it.context().text()).filter(text -> !text.contains(":"));
         context.ifPresent(
-            folder -> containers.add(service, build.get(), source, folder, sourceFolders));
+            folder ->
+                containers.add(
+                    service,
+                    build.get(),
+                    source,
+                    folder,
+                    ProgramFolder.of(service, build.get(), project, folder, sourceFolders)));
       }
     }
     // Workloads are matched by their image names only if Compose builds nothing from the root.
@@ -134,14 +131,14 @@ public final class ContainersBuiltFromModule {
    * Adds the container of a Compose service.
    *
    * @param context the folder that its image is built from
-   * @param sourceFolders all folders of the repository that directly contain source files
+   * @param ownFolder the folder of its own code, if that is known
    */
   private void add(
       ComposeService service,
       ComposeBuild build,
       Evidence.Source source,
       String context,
-      Set<String> sourceFolders) {
+      Optional<String> ownFolder) {
     Optional<Dockerfile> dockerfile =
         build
             .dockerfile()
@@ -151,8 +148,7 @@ public final class ContainersBuiltFromModule {
         new Program(
             service.name(),
             source,
-            folder(service, build, context, sourceFolders)
-                .filter(programFolder -> !isDjangoProject(programFolder, repository)),
+            ownFolder.filter(programFolder -> !isDjangoProject(programFolder, repository)),
             dockerfile
                 .flatMap(Dockerfile::base)
                 .filter(base -> WEB_SERVER.matcher(base.written()).matches())
@@ -198,7 +194,9 @@ public final class ContainersBuiltFromModule {
           .flatMap(
               word ->
                   folderByName
-                      .computeIfAbsent(fold(word), it -> folderNamed(it, "", sourceFolders))
+                      .computeIfAbsent(
+                          ProgramFolder.fold(word),
+                          it -> ProgramFolder.named(it, "", sourceFolders))
                       .stream())
           .findFirst()
           // A folder that is a module of its own is a component anyway.
@@ -238,76 +236,10 @@ public final class ContainersBuiltFromModule {
                     .findFirst());
   }
 
-  /**
-   * Returns the folder of a container's own code: that of its Dockerfile, or else the one that its
-   * build arguments, command or service name mention. A Dockerfile directly in the build context
-   * does not single out a program.
-   */
-  private static Optional<String> folder(
-      ComposeService service, ComposeBuild build, String context, Set<String> sourceFolders) {
-    Optional<String> dockerfileFolder =
-        build
-            .dockerfile()
-            .map(RepositoryPath::folder)
-            .filter(
-                folder ->
-                    !folder.equals(context)
-                        && !GENERIC_DOCKERFILE_FOLDER.matcher(folder).matches());
-    if (dockerfileFolder.isPresent()) {
-      return dockerfileFolder;
-    }
-    Stream<String> hints =
-        Stream.of(
-                build.arguments().values().stream()
-                    .filter(ConfigNode::isScalar)
-                    .map(ConfigNode::written),
-                build.target().stream(),
-                service.entrypointWords().stream(),
-                withoutSharedApplication(service.commandWords()),
-                Stream.of(service.name()))
-            .flatMap(words -> words);
-    return hints
-        .map(word -> fold(word.substring(word.lastIndexOf('/') + 1)))
-        // An empty word or a single character, as from "." or "-c", would match by accident.
-        .filter(word -> word.length() > 1)
-        .flatMap(word -> folderNamed(word, context, sourceFolders).stream())
-        .findFirst();
-  }
-
   /** The package with the settings of a Django project belongs to all its containers. */
   private static boolean isDjangoProject(String folder, ParsedRepository repository) {
     return repository.snapshot().file(folder + "/wsgi.py").isPresent()
         && repository.snapshot().file(folder + "/urls.py").isPresent();
-  }
-
-  /** In {@code celery -A shop worker}, the package is also that of the web server. */
-  private static Stream<String> withoutSharedApplication(List<String> command) {
-    return IntStream.range(0, command.size())
-        .filter(i -> i == 0 || !command.get(i - 1).matches("-A|--app"))
-        .mapToObj(command::get);
-  }
-
-  /** The folder of that name, below the context or below a folder that holds programs. */
-  private static Optional<String> folderNamed(
-      String word, String context, Set<String> sourceFolders) {
-    String start = context.isEmpty() ? "" : context + "/";
-    for (String folder : sourceFolders) {
-      if (folder.startsWith(start)) {
-        String[] names = folder.substring(start.length()).split("/", -1);
-        for (int i = 0; i < names.length; i++) {
-          if (fold(names[i]).equals(word)
-              && (i == 0 || PROGRAM_PARENT_FOLDERS.matcher(names[i - 1]).matches())) {
-            return Optional.of(start + String.join("/", List.of(names).subList(0, i + 1)));
-          }
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Normalizes a name for comparison, so that {@code Order_API} equals {@code order-api}. */
-  private static String fold(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
 
   /**
