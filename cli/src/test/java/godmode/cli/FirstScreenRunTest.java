@@ -136,4 +136,16 @@ class FirstScreenRunTest {
         .containsIgnoringWhitespaces("Does db run postgresql?")
         .doesNotContain("backed up?", "Rehearse restoring");
   }
+
+  @Test
+  void the_name_of_a_part_still_selects_an_environment_that_is_no_longer_divided()
+      throws Exception {
+    Repository shop =
+        new Repository(folder)
+            .with("compose.yaml", COMPOSE)
+            .with(".godmode/config.yaml", "schema: 1\nproduction: [default/compose]\n");
+
+    assertThat(shop.command("failures").out()).contains("Your data").doesNotContain("is a guess");
+    assertThat(shop.command("failures", "--env", "default/compose").out()).contains("Your data");
+  }
 }

@@ -92,6 +92,9 @@ public record EnvironmentSelector(
     if (existing.contains(name) || name.selects(environment)) {
       return name.selects(environment);
     }
+    if (name.namesPartOf(environment)) {
+      return true;
+    }
     // The made-up environment of clustered charts is only selected by its own name.
     return name.equals(Environment.DEFAULT)
         ? !Environment.CLUSTER_MODE.selects(environment)

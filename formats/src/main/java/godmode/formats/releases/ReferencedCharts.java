@@ -34,7 +34,7 @@ public final class ReferencedCharts {
 
   /** Documentation files, such as {@code README.md}, whose commands nothing runs. */
   private static final Pattern INSTRUCTIONS =
-      Pattern.compile("(?i)(.*/)?[^/]+\\.(md|adoc|txt)(\\.gotmpl)?");
+      Pattern.compile("(?i)(.*/)?([^/]+\\.(md|adoc|txt)(\\.gotmpl)?|artifacthub-pkg\\.ya?ml)");
 
   private static final Pattern YAML = Pattern.compile(".*\\.(?i:ya?ml)(\\.gotmpl)?");
 

@@ -56,7 +56,9 @@ public record Deployment(
 
   /** Whether a name stands for it or, as a former name, for some of its components. */
   public boolean isKnownAs(Environment name) {
-    return name.selects(environment) || formerContents.containsKey(name);
+    return name.selects(environment)
+        || name.namesPartOf(environment)
+        || formerContents.containsKey(name);
   }
 
   /** Whether a path lies in a folder for what is no longer used. */

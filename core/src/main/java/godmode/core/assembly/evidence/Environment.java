@@ -76,6 +76,14 @@ public record Environment(String name, boolean declaredProduction, String baseNa
     return name.equals(other.name) || name.equals(other.baseName);
   }
 
+  /**
+   * Whether this names a part, such as {@code default/services}, of an environment that is no
+   * longer divided.
+   */
+  public boolean namesPartOf(Environment whole) {
+    return whole.name.equals(whole.baseName) && name.startsWith(whole.name + "/");
+  }
+
   /** The same environment, which the configuration lists as production. */
   public Environment asDeclaredProduction() {
     return new Environment(name, /* declaredProduction= */ true, baseName, isFound);

@@ -240,6 +240,11 @@ final class ReferenceFormsTest {
     assertThat(in("README.md", "Run `helm install shop bitnami/redis -f config/cache.yaml`.\n"))
         .containsExactly(FROM_FILE);
     assertThat(in("README.md", "Run `helm install shop bitnami/redis --set a=b`.\n")).isEmpty();
+    assertThat(
+            in(
+                "artifacthub-pkg.yml",
+                "install: helm install shop bitnami/redis -f $HOME/my.yaml\n"))
+        .isEmpty();
   }
 
   @Test
