@@ -148,4 +148,27 @@ class FirstScreenRunTest {
     assertThat(shop.command("failures").out()).contains("Your data").doesNotContain("is a guess");
     assertThat(shop.command("failures", "--env", "default/compose").out()).contains("Your data");
   }
+
+  @Test
+  void a_readme_that_passes_the_readers_own_values_describes_no_deployment() throws Exception {
+    Repository shop =
+        new Repository(folder)
+            .with("chart/Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n")
+            .with("chart/values.yaml", "replicas: 1\n")
+            .with(
+                "chart/templates/db.yaml",
+                """
+ apiVersion: apps/v1
+ kind: StatefulSet
+ metadata: {name: db}
+ spec:
+   replicas: {{ .Values.replicas }}
+   template: {spec: {containers: [{name: db, image: "postgres:17"}]}}
+ """)
+            .with(
+                "README.md",
+                "```sh\nhelm install shop chart --create-namespace -f $HOME/mine.yaml\n```\n");
+
+    assertThat(shop.command("failures").out()).containsIgnoringWhitespaces("db 1 comes back empty");
+  }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -118,6 +119,7 @@ record Job(
         IntStream.range(0, commands.size())
             .filter(index -> DeployPrograms.contributes(commands.get(index)) && !isTemporary(index))
             .mapToObj(commands::get)
+            .filter(command -> !isExample(command))
             .toList();
     List<Optional<Environment>> targets = new ArrayList<>();
     Map<Optional<String>, Environment> selected = new HashMap<>();
@@ -197,6 +199,14 @@ record Job(
         .flatMap(
             title -> Stages.inTitle(Unknowns.shown(title).replaceAll("\\$\\{\\w+}", "")).stream())
         .findFirst();
+  }
+
+  /** A README that passes the reader's own values tells others how to install a chart. */
+  private boolean isExample(Command command) {
+    return kind == Kind.README
+        && DeployTool.of(command).equals(Optional.of(DeployTool.HELM))
+        && command.options(Set.of()).values("-f", "--values").stream()
+            .anyMatch(it -> it.text().startsWith("~/"));
   }
 
   private boolean isTemporary(int index) {
