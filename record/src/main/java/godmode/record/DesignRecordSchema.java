@@ -119,9 +119,17 @@ public final class DesignRecordSchema {
                   TEXTS,
                   "the components without which a part of it stops"),
               row(
+                  Outcome.WRONG_ANSWER.field(),
+                  TEXTS,
+                  "the components without which it gives a wrong or empty answer"),
+              row(
                   Outcome.LOSES_WORK.field(),
                   TEXTS,
                   "the components without which it loses work that it accepts"),
+              row(
+                  Outcome.PARKS_WORK.field(),
+                  TEXTS,
+                  "the components without which it parks its work in an error queue"),
               row(
                   Outcome.LATE.field(),
                   TEXTS,
@@ -134,6 +142,10 @@ public final class DesignRecordSchema {
                   Outcome.UNAFFECTED.field(),
                   TEXTS,
                   "the components whose outage does not affect it"),
+              row(
+                  DeclaredNeeds.NOTES + ".*",
+                  TEXT,
+                  "what happens without this component, in your own words"),
               row(
                   DeclaredNeeds.COMPLETE,
                   oneOf("true", "no other component affects it", "false", "others may affect it"),

@@ -6,13 +6,11 @@ import godmode.core.analysis.function.UserFunction;
 import godmode.core.analysis.function.UserFunctions;
 import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
-import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.engine.names.TypedComponentNames;
 import godmode.engine.session.Session;
 import godmode.interview.FunctionQuestions;
 import godmode.interview.NeedSentences;
-import godmode.record.DesignRecordSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +38,11 @@ public final class NeedsEditor {
   private static final Pattern FOR_ALL = Pattern.compile("(?i)all(?: functions)?:? (.*)");
 
   private final Session session;
-  private final Runnable onChange;
+  private final GridEditor editor;
 
   NeedsEditor(Session session, Runnable onChange) {
     this.session = session;
-    this.onChange = onChange;
+    this.editor = new GridEditor(session, onChange);
   }
 
   /** Records a typed reply as a whole, or else says why it cannot. */
@@ -63,7 +61,7 @@ public final class NeedsEditor {
         }
       }
     }
-    return record(values);
+    return editor.record(values);
   }
 
   /** Adds what the reply records about one function, or else says why it cannot. */
@@ -103,20 +101,8 @@ public final class NeedsEditor {
     if (reply.isComplete()) {
       values.put(DesignRecordKey.of(DeclaredNeeds.COMPLETE, function), "true");
     }
-    Stream.of(Outcome.values()).forEach(it -> addOutcomeList(function, it, outcomes, values));
+    values.putAll(editor.lists(function, outcomes));
     return Optional.empty();
-  }
-
-  private Optional<String> record(Map<String, String> values) {
-    Optional<String> problem =
-        values.entrySet().stream()
-            .flatMap(it -> DesignRecordSchema.check(it.getKey(), it.getValue()).stream())
-            .findFirst();
-    if (problem.isEmpty()) {
-      session.answers().answer(values, Map.of());
-      onChange.run();
-    }
-    return problem;
   }
 
   /** Of several matches, the only one that the function is thought to need is meant. */
@@ -149,29 +135,5 @@ public final class NeedsEditor {
   private Stream<FunctionBehavior> behavior(String function) {
     return FunctionBehavior.allOf(session.review().shownDesign()).stream()
         .filter(it -> it.name().equals(function));
-  }
-
-  /** Adds the list of one outcome to the values, if the answers change it. */
-  private void addOutcomeList(
-      String function,
-      Outcome outcome,
-      Map<String, Optional<Outcome>> answers,
-      Map<String, String> values) {
-    String path = DesignRecordKey.of(outcome.field(), function);
-    List<String> before =
-        session.answers().declared().list(path).stream()
-            // NO_NEEDS is the word "none", which stands for an emptied list.
-            .filter(it -> !it.equals(DeclaredValues.NO_NEEDS))
-            .toList();
-    List<String> after =
-        Stream.concat(before.stream(), answers.keySet().stream())
-            .distinct()
-            // A component that the reply does not mention stays in its list.
-            .filter(
-                it -> answers.getOrDefault(it, Optional.of(outcome)).equals(Optional.of(outcome)))
-            .toList();
-    if (!after.equals(before)) {
-      values.put(path, after.isEmpty() ? DeclaredValues.NO_NEEDS : String.join(", ", after));
-    }
   }
 }

@@ -42,6 +42,11 @@ public final class TopologyCorrectionEditor {
     return new NeedsEditor(session, saveDraft);
   }
 
+  /** Changes the cells of the grid. */
+  public GridEditor grid() {
+    return new GridEditor(session, saveDraft);
+  }
+
   /** Dismisses risks that do not apply. */
   public RiskEditor risks() {
     return new RiskEditor(session, saveDraft);

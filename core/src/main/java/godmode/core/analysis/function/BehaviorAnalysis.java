@@ -60,13 +60,20 @@ final class BehaviorAnalysis {
     }
   }
 
+  Needs row() {
+    return row;
+  }
+
+  List<ComponentNeed> needs() {
+    return row.byComponent().values().stream()
+        .filter(table::isWorthProposing)
+        .map(this::need)
+        .toList();
+  }
+
   FunctionBehavior behavior() {
     ImpactAnalysis impact = design.derived(ImpactAnalysis.class, ImpactAnalysis::new);
-    List<ComponentNeed> needs =
-        row.byComponent().values().stream()
-            .filter(table::isWorthProposing)
-            .map(this::need)
-            .toList();
+    List<ComponentNeed> needs = needs();
     List<Delivery> deliveries =
         queued
             .carrying(table.row(QueuedWork.accepting(function), function.answers()).steps())
@@ -166,8 +173,9 @@ final class BehaviorAnalysis {
   private static ComponentNeed answered(Step step, DeclaredNeeds.Outcome answer) {
     return new ComponentNeed(
         switch (answer) {
-          case STOPS, STOPS_IN_PART -> ComponentNeed.Effect.STOPS;
+          case STOPS, STOPS_IN_PART, WRONG_ANSWER -> ComponentNeed.Effect.STOPS;
           case LOSES_WORK -> ComponentNeed.Effect.LOST;
+          case PARKS_WORK -> ComponentNeed.Effect.SET_ASIDE;
           case LATE -> ComponentNeed.Effect.LATE;
           case DEGRADED, UNAFFECTED -> ComponentNeed.Effect.DEGRADED;
         },

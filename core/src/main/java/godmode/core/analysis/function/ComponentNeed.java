@@ -48,7 +48,8 @@ public record ComponentNeed(Effect effect, Extent extent, Step step, boolean isA
       case LOST -> Optional.of(DeclaredNeeds.Outcome.LOSES_WORK);
       case PAUSED, LATE -> Optional.of(DeclaredNeeds.Outcome.LATE);
       case DEGRADED -> Optional.of(DeclaredNeeds.Outcome.DEGRADED);
-      case SET_ASIDE, LATE_OR_LOST -> Optional.empty();
+      case SET_ASIDE -> Optional.of(DeclaredNeeds.Outcome.PARKS_WORK);
+      case LATE_OR_LOST -> Optional.empty();
     };
   }
 

@@ -15,8 +15,13 @@ import java.util.Optional;
  *
  * @param byComponent the answers by the name of the component, with the worst outcomes first
  * @param isComplete whether the function needs nothing beyond these and what the files show
+ * @param notes what happens in the user's own words, by the name of the component
  */
-public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete) {
+public record DeclaredNeeds(
+    Map<String, Answer> byComponent, boolean isComplete, Map<String, String> notes) {
+
+  /** The path of the notes on a function's cells, below which the names of components follow. */
+  public static final String NOTES = "functions.*.notes";
 
   /** The path of {@code isComplete} in the design record; {@code *} is the function's name. */
   public static final String COMPLETE = "functions.*.needs-nothing-else";
@@ -25,13 +30,20 @@ public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete)
 
   public DeclaredNeeds {
     byComponent = Collections.unmodifiableMap(new LinkedHashMap<>(byComponent));
+    notes = Map.copyOf(notes);
+  }
+
+  public DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete) {
+    this(byComponent, isComplete, Map.of());
   }
 
   /** What becomes of the function without a component, from the worst to the best. */
   public enum Outcome {
     STOPS,
     STOPS_IN_PART,
+    WRONG_ANSWER,
     LOSES_WORK,
+    PARKS_WORK,
     LATE,
     DEGRADED,
     UNAFFECTED;
@@ -47,8 +59,8 @@ public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete)
      */
     public Optional<EdgeType> edgeType() {
       return switch (this) {
-        case STOPS, STOPS_IN_PART -> Optional.of(EdgeType.WAITS);
-        case LOSES_WORK, LATE -> Optional.of(EdgeType.QUEUED);
+        case STOPS, STOPS_IN_PART, WRONG_ANSWER -> Optional.of(EdgeType.WAITS);
+        case LOSES_WORK, PARKS_WORK, LATE -> Optional.of(EdgeType.QUEUED);
         case DEGRADED -> Optional.of(EdgeType.OPTIONAL);
         case UNAFFECTED -> Optional.empty();
       };
@@ -83,7 +95,9 @@ public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete)
           .forEach(component -> answers.putIfAbsent(component, new Answer(outcome, places)));
     }
     return new DeclaredNeeds(
-        answers, declared.text(DesignRecordKey.of(COMPLETE, function)).equals(Optional.of("true")));
+        answers,
+        declared.text(DesignRecordKey.of(COMPLETE, function)).equals(Optional.of("true")),
+        notes(declared, function));
   }
 
   /** Empty if nobody has said anything about the component. */
@@ -102,5 +116,21 @@ public record DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete)
         .flatMap(answer -> answer.places().stream())
         .distinct()
         .toList();
+  }
+
+  public static String notePath(String function, String component) {
+    return DesignRecordKey.below(
+        DesignRecordKey.of(NOTES, function), DesignRecordKey.key(component));
+  }
+
+  private static Map<String, String> notes(DeclaredValues declared, String function) {
+    Map<String, String> notes = new LinkedHashMap<>();
+    for (String component : declared.keys(DesignRecordKey.of(NOTES, function))) {
+      declared
+          .text(notePath(function, component))
+          .filter(it -> !it.equals(DeclaredValues.NO_NEEDS))
+          .ifPresent(it -> notes.put(component, it));
+    }
+    return notes;
   }
 }

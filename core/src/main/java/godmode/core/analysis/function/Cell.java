@@ -1,0 +1,51 @@
+package godmode.core.analysis.function;
+
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.fact.Conclusion;
+import godmode.core.facts.fact.SourceLocation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the outage of one component does to one function.
+ *
+ * @param outcome empty if there is not even a guess
+ * @param reason a clause that says how the outcome is known, or why it is guessed
+ * @param note what happens in somebody's own words; empty if there is none
+ * @param need the way to the component and the details of the effect; empty if none is known
+ * @param disagreesWith the established conclusion that says something else
+ */
+public record Cell(
+    String function,
+    String component,
+    Optional<Outcome> outcome,
+    Certainty certainty,
+    Author author,
+    String reason,
+    List<SourceLocation> evidence,
+    String note,
+    Optional<ComponentNeed> need,
+    Optional<Cell> disagreesWith)
+    implements Conclusion {
+  public Cell {
+    evidence = List.copyOf(evidence);
+  }
+
+  /** Who gave the outcome. */
+  public enum Author {
+    FILES,
+    PERSON,
+    AGENT
+  }
+
+  /** Whether this outcome is established. */
+  public boolean says(Outcome expected) {
+    return isEstablished() && outcome.equals(Optional.of(expected));
+  }
+
+  /** Whether the outage is known or guessed to affect the function. */
+  public boolean isAffected() {
+    return outcome.filter(it -> it != Outcome.UNAFFECTED).isPresent();
+  }
+}

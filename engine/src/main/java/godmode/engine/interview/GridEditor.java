@@ -1,0 +1,120 @@
+package godmode.engine.interview;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
+import godmode.core.assembly.design.DeclaredNeeds;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.assembly.design.DeclaredValues;
+import godmode.core.assembly.design.DesignRecordKey;
+import godmode.engine.session.Session;
+import godmode.record.DesignRecordSchema;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Records a person's answers about the cells of the {@link Grid}. Each edit is recorded as a whole,
+ * or else returns why it cannot be.
+ */
+public final class GridEditor {
+  private final Session session;
+  private final Runnable onChange;
+
+  /**
+   * @param onChange runs after each change, so that an interrupted session keeps it
+   */
+  public GridEditor(Session session, Runnable onChange) {
+    this.session = session;
+    this.onChange = onChange;
+  }
+
+  /** The grid with all edits so far. */
+  public Grid grid() {
+    return Grid.of(session.review().shownDesign());
+  }
+
+  public Optional<String> set(String function, String component, Outcome outcome) {
+    return record(lists(function, Map.of(component, Optional.of(outcome))));
+  }
+
+  public Optional<String> setRow(String component, Outcome outcome) {
+    Map<String, String> values = new LinkedHashMap<>();
+    grid()
+        .functions()
+        .forEach(it -> values.putAll(lists(it.name(), Map.of(component, Optional.of(outcome)))));
+    return record(values);
+  }
+
+  /** Removes the answer, so that the cell says again what the files show. */
+  public Optional<String> takeBack(String function, String component) {
+    return record(lists(function, Map.of(component, Optional.empty())));
+  }
+
+  /** Sets the note of a cell; a blank text removes it. */
+  public Optional<String> note(String function, String component, String text) {
+    return text.strip().equals(grid().cell(function, component).note())
+        ? Optional.empty()
+        : record(
+            Map.of(
+                DeclaredNeeds.notePath(function, component),
+                text.isBlank() ? DeclaredValues.NO_NEEDS : text.strip()));
+  }
+
+  public Optional<String> confirm(String function, String component) {
+    return confirm(function, List.of(grid().cell(function, component)));
+  }
+
+  /** Cells that the files establish are not copied, so that they keep following the code. */
+  private Optional<String> confirm(String function, List<Cell> cells) {
+    Map<String, Optional<Outcome>> answers = new LinkedHashMap<>();
+    cells.stream()
+        .filter(it -> !it.isEstablished() || it.author() == Cell.Author.AGENT)
+        .forEach(it -> answers.put(it.component(), it.outcome()));
+    return record(lists(function, answers));
+  }
+
+  /** Confirms the cells of today's rows, and says nothing about components that are added later. */
+  public Optional<String> confirmColumn(String function) {
+    return confirm(function, grid().column(function));
+  }
+
+  /**
+   * Returns the lists of the design record that some answers change, by path.
+   *
+   * @param answers the outcomes by component; an empty one takes an answer back
+   */
+  Map<String, String> lists(String function, Map<String, Optional<Outcome>> answers) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (Outcome outcome : Outcome.values()) {
+      String path = DesignRecordKey.of(outcome.field(), function);
+      List<String> before =
+          session.answers().declared().list(path).stream()
+              .filter(it -> !it.equals(DeclaredValues.NO_NEEDS))
+              .toList();
+      List<String> after =
+          Stream.concat(before.stream(), answers.keySet().stream())
+              .distinct()
+              .filter(
+                  it -> answers.getOrDefault(it, Optional.of(outcome)).equals(Optional.of(outcome)))
+              .toList();
+      if (!after.equals(before)) {
+        values.put(path, after.isEmpty() ? DeclaredValues.NO_NEEDS : String.join(", ", after));
+      }
+    }
+    return values;
+  }
+
+  Optional<String> record(Map<String, String> values) {
+    Optional<String> problem =
+        values.entrySet().stream()
+            .flatMap(it -> DesignRecordSchema.check(it.getKey(), it.getValue()).stream())
+            .findFirst();
+    if (problem.isEmpty() && !values.isEmpty()) {
+      session.answers().answer(values, Map.of());
+      onChange.run();
+    }
+    return problem;
+  }
+}
