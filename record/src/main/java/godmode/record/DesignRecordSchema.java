@@ -192,6 +192,22 @@ public final class DesignRecordSchema {
                   TEXTS,
                   "the components to which this risk does not apply"),
               row(DismissedRisk.BECAUSE, TEXT, "why the risk with this id does not apply"),
+              row(
+                  "page.lines.*.struck",
+                  oneOf("true", "leave it off the page", "false", "show it"),
+                  "whether the CAP analysis omits the conclusion with this id"),
+              row("page.lines.*.text", TEXT, "what the page says in its place"),
+              row("page.lines.*.fix", TEXT, "the fix that the page recommends in its place"),
+              row(
+                  "page.lines.*.digest",
+                  TEXT,
+                  "identifies what the line said when it was corrected"),
+              row("page.risks.*.text", TEXT, "a risk that people add to the page"),
+              row("page.risks.*.fix", TEXT, "a fix that people add to the page"),
+              row(
+                  "page.risks.*.leads",
+                  oneOf("true", "the page opens with it", "false", "it follows the other fixes"),
+                  "whether it leads the page"),
               row("data.*.stores", TEXTS, "the stores that hold this class of data"),
               row("data.*.reads", new Reads(), "how fresh a read must be"),
               row(

@@ -3,6 +3,8 @@ package godmode.record;
 import godmode.core.assembly.design.DeclaredFunction;
 import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.DesignRecordKey;
+import godmode.core.assembly.design.DismissedRisk;
+import godmode.core.assembly.design.PageEdit;
 import godmode.core.assembly.evidence.MutualExclusionKind;
 import godmode.core.facts.fact.Attribute;
 import godmode.core.facts.fact.Attributes;
@@ -135,6 +137,10 @@ public final class DesignRecordWriter {
             .forEach(path -> writer.remove(List.of("decided", path)));
       }
     }
+    PageEdit.unsetPaths(declared).forEach(path -> writer.remove(DesignRecordKey.split(path)));
+    declared.keys("dismissed").stream()
+        .filter(id -> DismissedRisk.isRestored(declared, id))
+        .forEach(id -> writer.remove(List.of("dismissed", id)));
     for (String itemPath : declared.all().keySet()) {
       Matcher firstNeed = FIRST_NEED.matcher(itemPath);
       if (firstNeed.matches()

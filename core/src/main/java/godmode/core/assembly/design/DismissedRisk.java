@@ -31,6 +31,7 @@ public record DismissedRisk(
    */
   public static List<DismissedRisk> allOf(DeclaredValues declared) {
     return declared.keys("dismissed").stream()
+        .filter(id -> !isRestored(declared, id))
         .flatMap(
             id ->
                 declared.at(DesignRecordKey.of(BECAUSE, id)).stream()
@@ -58,5 +59,12 @@ public record DismissedRisk(
         : components.containsAll(affectedComponents)
             && (id.equals(riskId)
                 || components.stream().anyMatch(component -> id.equals(cause + component)));
+  }
+
+  /** Whether the entry was taken back, by dismissing the risk for the components {@code none}. */
+  public static boolean isRestored(DeclaredValues declared, String id) {
+    return declared
+        .list(DesignRecordKey.of(COMPONENTS, id))
+        .equals(List.of(DeclaredValues.NO_NEEDS));
   }
 }

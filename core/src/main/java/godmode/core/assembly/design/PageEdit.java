@@ -1,0 +1,93 @@
+package godmode.core.assembly.design;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * What people changed about one line of the CAP analysis, or a risk that they added to it. It
+ * changes only that page, and no check.
+ *
+ * @param id the id of the line's conclusion, or the name of the added risk
+ * @param text their words; empty if the line keeps its own
+ * @param fix the fix in their words; may be empty
+ * @param digest identifies what the line said when it was corrected
+ * @param leads whether an added risk opens the page
+ */
+public record PageEdit(
+    String id, boolean isStruck, String text, String fix, String digest, boolean leads) {
+  public static final String LINES = "page.lines";
+  public static final String RISKS = "page.risks";
+
+  /** A field of an entry in the design record. */
+  public enum Field {
+    STRUCK("struck", "false"),
+    TEXT("text", "none"),
+    FIX("fix", "none"),
+    DIGEST("digest", "none"),
+    LEADS("leads", "false");
+
+    private final String key;
+    private final String unset;
+
+    Field(String key, String unset) {
+      this.key = key;
+      this.unset = unset;
+    }
+
+    public String path(String section, String id) {
+      return section + "." + DesignRecordKey.key(id) + "." + key;
+    }
+
+    /** The value that removes the field from the record. */
+    public String unset() {
+      return unset;
+    }
+  }
+
+  /** The entries of {@link #LINES} or {@link #RISKS}, in the order of their ids. */
+  public static List<PageEdit> allOf(DeclaredValues declared, String section) {
+    return declared.keys(section).stream()
+        .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+        .map(id -> of(declared, section, id))
+        .filter(it -> it.isStruck || it.hasWords())
+        .toList();
+  }
+
+  public static PageEdit of(DeclaredValues declared, String section, String id) {
+    Function<Field, String> value =
+        field ->
+            declared
+                .text(field.path(section, id))
+                .filter(it -> !it.equals(field.unset))
+                .orElse("")
+                .strip();
+    return new PageEdit(
+        id,
+        !value.apply(Field.STRUCK).isEmpty(),
+        value.apply(Field.TEXT),
+        value.apply(Field.FIX),
+        value.apply(Field.DIGEST),
+        !value.apply(Field.LEADS).isEmpty());
+  }
+
+  /** The paths of the fields that were taken back. */
+  public static List<String> unsetPaths(DeclaredValues declared) {
+    List<String> paths = new ArrayList<>();
+    for (String section : List.of(LINES, RISKS)) {
+      for (String id : declared.keys(section)) {
+        Stream.of(Field.values())
+            .filter(it -> declared.text(it.path(section, id)).equals(Optional.of(it.unset)))
+            .forEach(it -> paths.add(it.path(section, id)));
+      }
+    }
+    return paths;
+  }
+
+  public boolean hasWords() {
+    return !text.isEmpty() || !fix.isEmpty();
+  }
+}
