@@ -6,11 +6,13 @@ import static godmode.record.FileSchema.row;
 import godmode.core.assembly.design.DeclaredFunction;
 import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.assembly.design.DeclaredPair;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.assembly.design.DismissedRisk;
 import godmode.core.assembly.design.FunctionPromise;
 import godmode.interview.AnswerChoice;
 import godmode.interview.AnswerChoices;
+import godmode.interview.PairChoices;
 import godmode.record.ValueSchema.Day;
 import godmode.record.ValueSchema.Duration;
 import godmode.record.ValueSchema.Entries;
@@ -151,6 +153,36 @@ public final class DesignRecordSchema {
                   oneOf("true", "no other component affects it", "false", "others may affect it"),
                   "whether these and what the files show are all that it needs"),
               row(DeclaredFunction.BECAUSE, TEXT, "why these decisions"),
+              row(
+                  DeclaredPair.Field.BETWEEN.pattern(),
+                  TEXTS,
+                  "the two places that hold one fact, the original first, or one store for its replicas"),
+              row(
+                  DeclaredPair.Field.THROUGH.pattern(),
+                  TEXT,
+                  "the broker that carries the changes"),
+              row(DeclaredPair.Field.FACT.pattern(), TEXT, "what is kept twice, such as an order"),
+              row(
+                  DeclaredPair.Field.CUT_OFF.pattern(),
+                  new OneOf(PairChoices.CUT_OFF),
+                  "what happens while one copy is unreachable"),
+              row(
+                  DeclaredPair.Field.NORMALLY.pattern(),
+                  new OneOf(PairChoices.NORMALLY),
+                  "what happens while nothing fails"),
+              row(
+                  DeclaredPair.Field.CAN_DISAGREE.pattern(),
+                  new OneOf(PairChoices.CAN_DISAGREE),
+                  "whether the copies can differ for good today"),
+              row(DeclaredPair.Field.NOTE.pattern(), TEXT, "what happens, in your own words"),
+              row(
+                  DeclaredPair.Field.MAY_DISAGREE.pattern(),
+                  new OneOf(PairChoices.MAY_DISAGREE),
+                  "whether a lasting difference is acceptable"),
+              row(
+                  DeclaredPair.Field.REJECTED.pattern(),
+                  new OneOf(PairChoices.REJECTED),
+                  "whether this is no pair"),
               row(
                   "map.*.technology",
                   TEXT,

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  *     for how strongly one component depends on another
  * @param functions the functions for users, such as "place an order", that the design record names
  * @param dismissed the risks that the design record rules out
+ * @param pairs what the design record says about facts that are kept twice
  */
 public record Design(
     String id,
@@ -58,7 +59,8 @@ public record Design(
     Map<String, List<Installation>> installations,
     List<DetectedWiring> wiring,
     List<DeclaredFunction> functions,
-    List<DismissedRisk> dismissed)
+    List<DismissedRisk> dismissed,
+    List<DeclaredPair> pairs)
     implements RuleSubject {
   public Design {
     clusters = new RuleSubjectIndex<>(clusters);
@@ -71,6 +73,43 @@ public record Design(
     wiring = List.copyOf(wiring);
     functions = List.copyOf(functions);
     dismissed = List.copyOf(dismissed);
+    pairs = List.copyOf(pairs);
+  }
+
+  /** A design whose record names no pairs. */
+  public Design(
+      String id,
+      Environment environment,
+      ArchitectureStyle classification,
+      List<Cluster> clusters,
+      List<Service> services,
+      List<MessageChannel> channels,
+      List<MutualExclusionGuard> guards,
+      List<BusinessOperation> operations,
+      List<Connection> links,
+      List<CodeFlow> flows,
+      Facts facts,
+      Map<String, List<Installation>> installations,
+      List<DetectedWiring> wiring,
+      List<DeclaredFunction> functions,
+      List<DismissedRisk> dismissed) {
+    this(
+        id,
+        environment,
+        classification,
+        clusters,
+        services,
+        channels,
+        guards,
+        operations,
+        links,
+        flows,
+        facts,
+        installations,
+        wiring,
+        functions,
+        dismissed,
+        List.of());
   }
 
   @Override
@@ -103,7 +142,8 @@ public record Design(
         installations,
         wiring,
         functions,
-        dismissed);
+        dismissed,
+        pairs);
   }
 
   /**
@@ -157,7 +197,8 @@ public record Design(
         installations,
         wiring,
         functions,
-        dismissed);
+        dismissed,
+        pairs);
   }
 
   /** The cluster with that id. */
@@ -303,6 +344,7 @@ public record Design(
         installations,
         wiring,
         functions,
-        dismissed);
+        dismissed,
+        pairs);
   }
 }

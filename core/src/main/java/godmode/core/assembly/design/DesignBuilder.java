@@ -33,6 +33,8 @@ public final class DesignBuilder {
   /** The facts that the user has stated in the design record. */
   private final DeclaredFactLookup declaredFacts;
 
+  private final List<DeclaredPair> pairs;
+
   /** Finds the name under which the design record lists a store. */
   private final RecordedStoreNameResolver storeNames;
 
@@ -52,6 +54,7 @@ public final class DesignBuilder {
     this.topology = topology;
     this.catalog = catalog;
     this.declaredFacts = new DeclaredFactLookup(declarations);
+    this.pairs = DeclaredPair.allOf(declarations);
     this.storeNames = new RecordedStoreNameResolver(declarations, topology);
     this.proposedDataClasses =
         new ProposedDataClasses(
@@ -133,7 +136,8 @@ public final class DesignBuilder {
                 declaredFacts.needs(topology, environment).stream())
             .toList(),
         declaredFacts.functions(),
-        dismissedRisks);
+        dismissedRisks,
+        pairs);
   }
 
   /**

@@ -1,0 +1,151 @@
+package godmode.core.analysis.pair;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
+import godmode.core.analysis.function.UserFunction;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.assembly.design.Design;
+import godmode.core.assembly.evidence.Handler;
+import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.vocabulary.Grouping;
+import godmode.core.facts.vocabulary.SharedPhrases;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads from the grid what happens to the functions of a pair while its second copy is out of
+ * reach.
+ */
+final class PairCells {
+  private final Grid grid;
+  private final Pair.Copies copies;
+  private final List<UserFunction> writers;
+
+  PairCells(Design design, Pair.Copies copies, List<Handler> handlers) {
+    this.grid = Grid.of(design);
+    this.copies = copies;
+    this.writers =
+        grid.functions().stream()
+            .filter(
+                function ->
+                    function.starts().stream()
+                        .anyMatch(
+                            start ->
+                                handlers.stream()
+                                    .anyMatch(
+                                        it ->
+                                            it.owner().equals(start.handler())
+                                                && it.trigger().function().equals(start.route()))))
+            .toList();
+  }
+
+  List<UserFunction> writers() {
+    return writers;
+  }
+
+  /** The established cells of the second copy, or else of the broker, or else the guessed ones. */
+  List<Cell> deciding() {
+    return rows()
+        .map(row -> row.stream().filter(Cell::isEstablished).toList())
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .or(() -> rows().findFirst())
+        .orElse(List.of());
+  }
+
+  /** A cell by which a function loses the work that would have updated the second copy. */
+  Optional<PairAnswer<Boolean>> loss() {
+    return rows()
+        .flatMap(List::stream)
+        .filter(it -> it.says(Outcome.LOSES_WORK))
+        .findFirst()
+        .map(
+            it ->
+                new PairAnswer<>(
+                    true,
+                    it.certainty(),
+                    it.author(),
+                    clause(List.of(it)),
+                    it.evidence(),
+                    Optional.empty()));
+  }
+
+  private Stream<List<Cell>> rows() {
+    // The grid is about whole components, and says nothing about a cut between the members of one.
+    return copies.kind() == Pair.Kind.REPLICAS
+        ? Stream.empty()
+        : Stream.concat(Stream.of(copies.last()), copies.through().stream()).map(this::row);
+  }
+
+  private List<Cell> row(String component) {
+    if (!writers.isEmpty()) {
+      return writers.stream().map(it -> grid.cell(it.name(), component)).toList();
+    }
+    List<Cell> ofUsers =
+        grid.row(component).stream()
+            .filter(it -> grid.cell(it.function(), copies.first()).isAffected())
+            .toList();
+    return Stream.of(ofUsers, grid.row(component))
+        .map(row -> row.stream().filter(Cell::isAffected).toList())
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .orElse(ofUsers);
+  }
+
+  Optional<PairAnswer<Pair.CutOff>> cutOff() {
+    List<Cell> cells = deciding().stream().filter(it -> it.outcome().isPresent()).toList();
+    return cells.stream()
+        .map(Pair.CutOff::of)
+        .reduce((first, next) -> first == next ? first : Pair.CutOff.MIXED)
+        .map(
+            value ->
+                new PairAnswer<>(
+                    value,
+                    cells.stream().map(Cell::certainty).reduce(Certainty::given).orElseThrow(),
+                    Collections.max(cells.stream().map(Cell::author).toList()),
+                    clause(cells),
+                    cells.get(0).evidence(),
+                    Optional.empty()));
+  }
+
+  private String clause(List<Cell> cells) {
+    return "without "
+        + cells.get(0).component()
+        + ", "
+        + Grouping.by(cells.stream(), it -> predicate(it, /* isOne= */ true))
+            .map(
+                group ->
+                    SharedPhrases.some(group.stream().map(this::label).toList(), 2)
+                        + " "
+                        + predicate(group.get(0), group.size() == 1))
+            .collect(Collectors.joining("; "));
+  }
+
+  private String label(Cell cell) {
+    return '"'
+        + grid.functions().stream()
+            .filter(it -> it.name().equals(cell.function()))
+            .findFirst()
+            .orElseThrow()
+            .label()
+        + '"';
+  }
+
+  private static String predicate(Cell cell, boolean isOne) {
+    String verb =
+        switch (cell.outcome().orElseThrow()) {
+          case STOPS -> "stop%s";
+          case STOPS_IN_PART -> "fail%s at least in part";
+          case WRONG_ANSWER -> "give%s a wrong or empty answer";
+          case LOSES_WORK -> "lose%s work";
+          case PARKS_WORK -> "park%s work in an error queue";
+          case LATE -> "complete%s later";
+          case DEGRADED, UNAFFECTED -> "continue%s";
+        };
+    boolean varies = cell.certainty().varies();
+    return (varies ? "may " : "") + verb.replace("%s", isOne && !varies ? "s" : "");
+  }
+}

@@ -1,0 +1,131 @@
+package godmode.core.analysis.pair;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.remedy.Fix;
+import godmode.core.assembly.design.Citation;
+import godmode.core.assembly.design.DeclaredPair;
+import godmode.core.assembly.design.DeclaredPair.Field;
+import godmode.core.assembly.design.Design;
+import godmode.core.facts.vocabulary.EnumSpelling;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Applies the grid and the design record to a proposal. A person wins over the files, these over an
+ * agent, and an agent over a guess.
+ */
+record PairResolver(Design design, Proposal proposal, Optional<DeclaredPair> entry) {
+
+  Pair pair() {
+    Pair.Copies found = proposal.copies();
+    Pair.Copies copies =
+        new Pair.Copies(
+            found.kind(),
+            found.between(),
+            entry
+                .flatMap(it -> it.text(Field.THROUGH))
+                .or(found::through)
+                .or(() -> entry.flatMap(it -> it.agentText(Field.THROUGH))));
+    PairCells cells = new PairCells(design, copies, proposal.writers());
+    Optional<PairAnswer<Pair.CutOff>> ofGrid = cells.cutOff();
+    PairAnswer<Pair.CutOff> cutOff =
+        resolve(
+            ofGrid
+                .filter(it -> !it.isEstablished() && it.value() != Pair.CutOff.MIXED)
+                .orElse(proposal.cutOff()),
+            Field.CUT_OFF,
+            it -> EnumSpelling.parse(Pair.CutOff.class, it));
+    PairAnswer<Boolean> canDisagree =
+        cells
+            .loss()
+            .filter(unused -> !proposal.canDisagree().says(true))
+            .map(it -> it.over(proposal.canDisagree()))
+            .orElse(proposal.canDisagree());
+    return new Pair(
+        copies,
+        exists(),
+        cells.writers(),
+        cells.deciding(),
+        ofGrid.filter(PairAnswer::isEstablished).map(it -> it.over(cutOff)).orElse(cutOff),
+        resolve(
+            proposal.normally(), Field.NORMALLY, it -> EnumSpelling.parse(Pair.Normally.class, it)),
+        resolve(canDisagree, Field.CAN_DISAGREE, Boolean::valueOf),
+        proposal
+            .fix()
+            .filter(unused -> proposal.canDisagree().isEstablished())
+            .orElseGet(() -> Fix.needsDecision(advice(copies))),
+        entry);
+  }
+
+  /** Whoever answers anything about a pair, and does not reject it, says that it exists. */
+  private PairAnswer<Boolean> exists() {
+    return resolve(
+        proposal.exists(),
+        entry.flatMap(
+            it ->
+                Stream.of(Field.values())
+                    .filter(field -> it.text(field).isPresent())
+                    .findFirst()
+                    .map(
+                        field ->
+                            PairAnswer.given(
+                                !it.text(Field.REJECTED).map(Boolean::valueOf).orElse(false),
+                                Cell.Author.PERSON,
+                                it.places(field)))),
+        entry
+            .filter(it -> it.citation().isPresent())
+            .map(it -> !it.agentText(Field.REJECTED).map(Boolean::valueOf).orElse(false)));
+  }
+
+  private <T> PairAnswer<T> resolve(PairAnswer<T> found, Field field, Function<String, T> parse) {
+    return resolve(
+        found,
+        entry.flatMap(
+            it ->
+                it.text(field)
+                    .map(
+                        text ->
+                            PairAnswer.given(
+                                parse.apply(text), Cell.Author.PERSON, it.places(field)))),
+        entry.flatMap(it -> it.agentText(field)).map(parse));
+  }
+
+  private <T> PairAnswer<T> resolve(
+      PairAnswer<T> found, Optional<PairAnswer<T>> ofPerson, Optional<T> ofAgent) {
+    if (ofPerson.isPresent()) {
+      return found.says(ofPerson.get().value()) && found.author() != Cell.Author.AGENT
+          ? found
+          : ofPerson.get().over(found);
+    }
+    return ofAgent
+        .map(
+            it ->
+                PairAnswer.given(
+                    it,
+                    Cell.Author.AGENT,
+                    entry.flatMap(DeclaredPair::citation).map(Citation::location).stream()
+                        .toList()))
+        .map(it -> found.isEstablished() ? found.over(it) : it)
+        .orElse(found);
+  }
+
+  private static String advice(Pair.Copies copies) {
+    return switch (copies.kind()) {
+      case REPLICAS ->
+          "Confirm a write to "
+              + copies.first()
+              + " only when the member that would take over has it. Writes then wait while too few members are up.";
+      case CACHE ->
+          "Give what "
+              + copies.last()
+              + " copies from "
+              + copies.first()
+              + " a time to live, and leave its other keys alone.";
+      default ->
+          "Record each pending update in "
+              + copies.first()
+              + " together with the change, make it safe to repeat, and retry it until it is done.";
+    };
+  }
+}

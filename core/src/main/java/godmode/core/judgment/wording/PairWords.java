@@ -1,0 +1,109 @@
+package godmode.core.judgment.wording;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.pair.Pair;
+import godmode.core.analysis.pair.PairAnswer;
+import godmode.core.assembly.design.DeclaredPair;
+import godmode.core.facts.vocabulary.SharedPhrases;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The words for a pair that the interview, the page and the findings share. */
+public final class PairWords {
+  private PairWords() {}
+
+  /** Names the copies of pairs of one kind. */
+  public static String copies(List<Pair> alike) {
+    return alike.get(0).copies().kind() == Pair.Kind.REPLICAS
+        ? "the members of "
+            + (alike.size() > 1 ? "each of " : "")
+            + SharedPhrases.list(alike.stream().map(it -> it.copies().first()).toList())
+        : alike.stream()
+            .map(
+                it ->
+                    both(it.copies())
+                        + it.copies().through().map(broker -> ", through " + broker).orElse(""))
+            .collect(Collectors.joining("; "));
+  }
+
+  private static String both(Pair.Copies copies) {
+    return switch (copies.kind()) {
+      case REPLICAS -> "the members of " + copies.first();
+      case QUEUED_WORK -> copies.first() + " and the work queued in " + copies.last();
+      default -> SharedPhrases.list(copies.between());
+    };
+  }
+
+  public static String cutOff(Pair pair) {
+    return switch (pair.cutOff().value()) {
+      case ACCEPTS -> detail(pair.cutOff(), "accepts work") + " (A)";
+      case REFUSES -> detail(pair.cutOff(), "refuses work") + " (C)";
+      case MIXED -> pair.cutOff().detail() + " (A and C)";
+    };
+  }
+
+  public static String normally(Pair pair) {
+    return pair.normally().value() == Pair.Normally.LAGS
+        ? detail(pair.normally(), "one copy can be behind") + " (L)"
+        : detail(pair.normally(), "waits for both copies") + " (C)";
+  }
+
+  private static String detail(PairAnswer<?> answer, String general) {
+    return answer.detail().isEmpty() || !answer.isEstablished() ? general : answer.detail();
+  }
+
+  public static String canDisagree(Pair pair) {
+    return (pair.canDisagree().value() ? "yes" : "no") + how(pair);
+  }
+
+  private static String how(Pair pair) {
+    return pair.canDisagree().detail().isEmpty() ? "" : ": " + pair.canDisagree().detail();
+  }
+
+  /** Says whose answer it is, if an agent's, and who contradicts it; else empty. */
+  public static String caveat(PairAnswer<?> answer) {
+    return (answer.author() == Cell.Author.AGENT ? " (says an agent)" : "")
+        + answer
+            .disagreesWith()
+            .map(
+                it ->
+                    switch (it.author()) {
+                      case FILES -> " (the files say otherwise)";
+                      case PERSON -> " (another answer says otherwise)";
+                      case AGENT -> " (an agent says otherwise)";
+                    })
+            .orElse("");
+  }
+
+  public static Optional<String> note(Pair pair) {
+    return pair.note()
+        .map(
+            it ->
+                it.replaceFirst("\\.$", "")
+                    + (pair.isAgentText(DeclaredPair.Field.NOTE) ? " (says an agent)" : ""));
+  }
+
+  /**
+   * The lasting harm of a pair that can disagree, as a clause in the users' terms where they are
+   * known.
+   */
+  public static String headline(Pair pair) {
+    List<String> functions = pair.functions().stream().map(it -> '"' + it.label() + '"').toList();
+    boolean isTraced = !functions.isEmpty() && pair.canDisagree().author() == Cell.Author.FILES;
+    return (isTraced ? "after " + SharedPhrases.joined(functions, " or ") + ", " : "")
+        + both(pair.copies())
+        + " can disagree for good"
+        + pair.fact().map(it -> " about " + it).orElse("")
+        + caveat(pair.canDisagree())
+        + pair.note()
+            .filter(unused -> !pair.isAgentText(DeclaredPair.Field.NOTE))
+            .flatMap(unused -> note(pair))
+            .map(it -> ": " + it)
+            .orElse(how(pair));
+  }
+
+  public static String question(List<Pair> alike) {
+    return "Is one fact kept twice in " + copies(alike) + "?";
+  }
+}
