@@ -1,5 +1,6 @@
 package godmode.cli;
 
+import godmode.cli.screen.FullScreen;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.review.Review;
@@ -16,6 +17,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 
 /** Gets answers from the user at a terminal, one screen at a time. */
@@ -68,6 +71,22 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
 
   void offer(DeploymentStep step) {
     deploymentStep = Optional.of(step);
+  }
+
+  boolean hasFullScreen() {
+    return prompt.marks() && FullScreen.fits(terminal);
+  }
+
+  /** Gives the whole terminal to a dialog, and restores it however that ends. */
+  <T> T onFullScreen(Function<FullScreen, T> dialog) {
+    return prompt.read(
+        () -> {
+          try (FullScreen screen = new FullScreen(terminal)) {
+            return dialog.apply(screen);
+          } catch (UserInterruptException stop) {
+            throw new Interrupted();
+          }
+        });
   }
 
   CorrectionDialog dialog() {

@@ -58,9 +58,10 @@ final class WaitingPrompt implements Prompt, AutoCloseable {
     return prompt.marks();
   }
 
-  private Input read(Supplier<Input> input) {
+  /** Shows no elapsed time while the input is read. */
+  <T> T read(Supplier<T> input) {
     setWorking(false);
-    Input result = input.get();
+    T result = input.get();
     setWorking(true);
     return result;
   }

@@ -17,8 +17,10 @@ final class Emulator {
   static String of(String written) {
     Emulator emulator = new Emulator();
     int at = 0;
-    while (at < written.length()) {
-      at = emulator.take(written, at);
+    // What was drawn on the second screen is gone once the program has left it.
+    String lasting = written.replaceAll("(?s)\033\\[\\?1049h.*?\033\\[\\?1049l", "");
+    while (at < lasting.length()) {
+      at = emulator.take(lasting, at);
     }
     StringBuilder screen = new StringBuilder();
     for (StringBuilder line : emulator.lines) {
