@@ -171,4 +171,41 @@ class FirstScreenRunTest {
 
     assertThat(shop.command("failures").out()).containsIgnoringWhitespaces("db 1 comes back empty");
   }
+
+  @Test
+  void an_empty_deployment_is_blamed_on_its_commands_only_if_all_was_read() throws Exception {
+    Repository shop =
+        new Repository(folder)
+            .with("compose.yaml", COMPOSE)
+            .with("space.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
+    String config = "schema: 1\ndeployments: {production: {commands: ['%s']}}\n";
+
+    assertThat(
+            shop.with(".godmode/config.yaml", config.formatted("kubectl apply -f space.yaml"))
+                .command("failures")
+                .out())
+        .containsIgnoringWhitespaces("check its commands");
+    assertThat(
+            shop.with(
+                    ".godmode/config.yaml",
+                    config.formatted("helm install shop oci://charts.example/shop"))
+                .command("failures")
+                .out())
+        .containsIgnoringWhitespaces("godmode download")
+        .doesNotContain("reaches");
+  }
+
+  @Test
+  void the_roots_of_other_repositories_are_named_as_unread() throws Exception {
+    String application =
+        "---\n{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: %1$s}, spec: {source: {repoURL: 'https://git.example/%1$s.git', path: .}}}\n";
+    Repository shop =
+        new Repository(folder)
+            .with("kustomization.yaml", "resources: [apps.yaml]")
+            .with("apps.yaml", application.formatted("root") + application.formatted("ledger"))
+            .with(".godmode/config.yaml", "schema: 1\ndeployments: {production: {gitops: .}}\n");
+
+    assertThat(shop.command("failures").err())
+        .contains("ledger: the Applications deploy several repositories");
+  }
 }

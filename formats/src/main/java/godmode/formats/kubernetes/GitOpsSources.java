@@ -12,8 +12,10 @@ import godmode.formats.releases.ChartReference;
 import godmode.formats.releases.ReferencedCharts;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Renders what one object asks a controller to deploy: the folders of Flux and Argo CD, and charts.
@@ -22,6 +24,11 @@ final class GitOpsSources {
   private final UnitRenderer renderer;
   private final Kustomizations folders;
   private final ProblemSink problems;
+
+  /**
+   * The repositories whose root an Application applies. At most one of them is the reviewed one.
+   */
+  private final Set<String> rootRepositories = new HashSet<>();
 
   GitOpsSources(UnitRenderer renderer, ProblemSink problems) {
     this.renderer = renderer;
@@ -101,6 +108,13 @@ final class GitOpsSources {
     Optional<String> folder =
         path.flatMap(it -> folder(it, renderer.isKustomization(""), application));
     if (folder.isEmpty()) {
+      return List.of();
+    }
+    if (folder.get().isEmpty()
+        && rootRepositories.add(
+            RepositoryPath.name(source.text("repoURL").orElse("").replaceFirst("(\\.git)?/?$", "")))
+        && rootRepositories.size() > 1) {
+      report(application, "the Applications deploy several repositories; review each of them");
       return List.of();
     }
     if (source.at("plugin").filter(it -> !it.isNull()).isPresent()) {

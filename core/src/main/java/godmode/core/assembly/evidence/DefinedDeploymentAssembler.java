@@ -65,7 +65,18 @@ final class DefinedDeploymentAssembler {
         }
       }
     }
-    if (own.stream().noneMatch(DefinedDeploymentAssembler::deploys)) {
+    // Unread input, such as a remote chart, is the better explanation.
+    boolean hasUnreadInput =
+        own.stream()
+            .anyMatch(
+                it ->
+                    it.claim() instanceof Claim.Unreadable unread
+                        && !unread.isDetail()
+                        && !unread.isAdvisory()
+                        && !unread.isLeftOut()
+                        && (!isFromCode(it)
+                            || it.at().file().equals(defined.origin().at().file())));
+    if (!hasUnreadInput && own.stream().noneMatch(DefinedDeploymentAssembler::deploys)) {
       SourceLocation at = defined.origin().at();
       own.add(
           new Evidence(
