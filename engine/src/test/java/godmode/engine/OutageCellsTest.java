@@ -2,7 +2,6 @@ package godmode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.FunctionBehavior;
 import godmode.core.assembly.design.Design;
 import godmode.core.judgment.wording.ImpactWords;
@@ -68,13 +67,8 @@ class OutageCellsTest {
 
   /** The lines of the diagram, with names in place of ids. */
   private static List<String> arrows(Design design) {
-    List<String> components =
-        FunctionBehavior.allOf(design).stream()
-            .flatMap(it -> it.needs().stream())
-            .map(ComponentNeed::component)
-            .distinct()
-            .toList();
-    String chart = FunctionDiagram.of(design, components, 16, it -> it).mermaid();
+    FunctionDiagram diagram = new FunctionDiagram(design, it -> it);
+    String chart = diagram.mermaid(diagram.arrows());
     String named = chart;
     for (var box : Pattern.compile("(n\\d+)[(\\[]+\"([\\w-]+)").matcher(chart).results().toList()) {
       named = named.replaceAll("\\b" + box.group(1) + "\\b", box.group(2));

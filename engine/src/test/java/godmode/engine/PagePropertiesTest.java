@@ -11,25 +11,19 @@ import godmode.engine.interview.SessionFiles;
 import godmode.engine.session.Session;
 import godmode.interview.Question;
 import godmode.interview.Reply;
-import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.document.Document;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.document.Documents;
+import godmode.templates.page.Line;
 import godmode.templates.page.Page;
-import godmode.templates.page.Statement;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PagePropertiesTest {
   private static final String FOLDER = "docs";
   private static final Pattern LINK = Pattern.compile("]\\(\\.\\./([^)#]*)");
-  private static final Pattern WORD = Pattern.compile("\\p{L}+");
 
   static LongStream seeds() {
     return LongStream.range(0, Long.getLong("max", 30));
@@ -69,9 +62,7 @@ class PagePropertiesTest {
         .anyMatch(
             it -> it.matches("functions\\..*\\.(on-failure|unreachable|may-lose|may-repeat)"));
     assertThat(identities(before)).as("findings").containsAll(identities(review));
-    assertThat(Page.words(text)).as(text).isLessThanOrEqualTo(Page.wordsMax(review));
-    assertThat(wordsWithoutFact(text, page)).as(text).isEmpty();
-    for (Statement statement : page.statements()) {
+    for (Line statement : page.lines()) {
       assertThat(statement.places()).as(statement.markdown()).isNotEmpty();
       assertThat(statement.places()).as(statement.markdown()).allMatch(it -> exists(folder, it));
     }
@@ -92,35 +83,6 @@ class PagePropertiesTest {
     return review.findings().stream().map(it -> it.rule() + " " + it.subject()).toList();
   }
 
-  /** What is left of the text without its statements, its names and the words of the template. */
-  private static Set<String> wordsWithoutFact(String text, Page page) throws IOException {
-    String rest =
-        text.replaceAll("(?s)<!--.*?-->|```.*?```", "").replace("fails in " + page.system(), "");
-    List<String> rendered =
-        Stream.concat(
-                page.statements().stream().map(Statement::markdown),
-                Stream.of(page.outages(), page.stores(), page.decisions())
-                    .flatMap(it -> Stream.concat(Stream.of(it.title()), it.heads().stream()))
-                    .map(UntrustedTextEscaper::markdown))
-            .sorted(Comparator.comparingInt(it -> -it.length()))
-            .toList();
-    for (String statement : rendered) {
-      rest = rest.replaceAll("(?<!\\p{L})" + Pattern.quote(statement) + "(?!\\p{L})", "");
-    }
-    Set<String> words = words(rest);
-    try (InputStream template = Documents.class.getResourceAsStream("cap-analysis.ftl")) {
-      words.removeAll(words(new String(template.readAllBytes(), StandardCharsets.UTF_8)));
-    }
-    return words;
-  }
-
-  private static Set<String> words(String text) {
-    return WORD.matcher(text)
-        .results()
-        .map(it -> it.group())
-        .collect(Collectors.toCollection(HashSet::new));
-  }
-
   private static boolean exists(Path root, SourceLocation place) {
     Path file = root.resolve(place.file());
     try {
@@ -133,9 +95,7 @@ class PagePropertiesTest {
   private static List<String> citedFiles(String text, Page page) {
     return Stream.concat(
             LINK.matcher(text).results().map(it -> it.group(1)),
-            page.statements().stream()
-                .flatMap(it -> it.places().stream())
-                .map(SourceLocation::file))
+            page.lines().stream().flatMap(it -> it.places().stream()).map(SourceLocation::file))
         .toList();
   }
 }

@@ -6,7 +6,7 @@ import godmode.core.judgment.risk.Risk;
 import godmode.engine.session.Session;
 import godmode.record.DesignRecordSchema;
 import godmode.templates.page.Page;
-import godmode.templates.page.Statement;
+import godmode.templates.page.Section;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +30,8 @@ public final class RiskEditor {
   /** The risks whose fixes the page would list now, in its order. */
   public List<Risk> onPage() {
     // The empty text is the relative path for the page's links, which are not used here.
-    return Page.of(session.review(), "").fixes().stream()
-        // A fix is a statement about a fact, and only facts that are risks can be dismissed.
-        .map(Statement::fact)
+    return Page.of(session.review(), "").section(Section.Kind.FIXES).lines().stream()
+        .flatMap(it -> it.conclusions().stream())
         .filter(Risk.class::isInstance)
         .map(Risk.class::cast)
         .toList();

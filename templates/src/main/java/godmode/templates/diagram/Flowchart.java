@@ -42,8 +42,7 @@ final class Flowchart {
     WAITS("-->"),
     /** An asynchronous message. */
     GOES_ON("-.->"),
-    /** Messages whose direction is not known. */
-    EITHER_WAY("-.-"),
+
     /** A connection that is only guessed, in a diagram that labels its messages. */
     GUESSED("-.->"),
     /** Replication. */

@@ -3,22 +3,22 @@ package godmode.templates.diagram;
 import godmode.core.analysis.dependency.DependencyGraph;
 import godmode.core.analysis.dependency.Edge;
 import godmode.core.analysis.dependency.MessagePath;
-import godmode.core.analysis.dependency.Step;
 import godmode.core.analysis.dependency.StoreProxies;
 import godmode.core.analysis.dependency.SystemFunction;
-import godmode.core.analysis.function.ComponentNeed;
-import godmode.core.analysis.function.FunctionBehavior;
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
+import godmode.core.analysis.function.UserFunction;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.ConnectionKind;
 import godmode.core.assembly.evidence.Wiring;
 import godmode.core.facts.fact.Attributes;
+import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.EdgeType;
-import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.wording.ProductNames;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,150 +35,104 @@ import java.util.stream.Stream;
  */
 public final class FunctionDiagram {
 
-  /** The key of the box for users; the NUL keeps it distinct from every component id. */
-  private static final String USERS = "\0users";
+  /** The key of the box for users, which no component has. */
+  private static final String USERS = "";
 
-  /** Above this many arrows, an uncertain one is left out if another arrow reaches its target. */
+  /** Above this many arrows, a guessed one is left out if another arrow reaches its target. */
   private static final int ARROWS_MAX = 16;
 
-  /** Up to this many boxes beyond the limit are drawn, because the note about them is a box too. */
-  private static final int SPARE_NODES = 2;
+  /** Further components are drawn only if a confirmed function needs them. */
+  private static final int COMPONENTS_MAX = 18;
 
-  /**
-   * An arrow between two components, which are given by their ids.
-   *
-   * @param line the style, which tells a synchronous call from a message
-   * @param certain false if the connection is a guess
-   */
-  private record Arrow(String from, String to, Flowchart.Line line, boolean certain) {}
+  /** What an arrow says about its source. */
+  public enum Meaning {
+    USES(""),
+    SENDS("messages"),
+    /** The grid shows the need, but nothing shows whether the connection is direct. */
+    NEEDS("needs");
+
+    private final String label;
+
+    Meaning(String label) {
+      this.label = label;
+    }
+  }
+
+  /** An arrow between two components, which are given by their ids. */
+  public record Arrow(String from, String to, Meaning meaning, Certainty certainty)
+      implements Conclusion {
+    private Arrow(String from, String to, Meaning meaning, boolean isWritten) {
+      this(from, to, meaning, Certainty.WRITTEN.guessedUnless(isWritten));
+    }
+
+    public boolean isFromUsers() {
+      return from.equals(USERS);
+    }
+  }
 
   private final Design design;
   private final UnaryOperator<String> displayNames;
   private final DependencyGraph graph;
   private final StoreProxies proxies;
-  private final List<FunctionBehavior> functions;
+  private final Grid grid;
+  private final List<String> needed;
+  private final List<String> components;
 
-  private FunctionDiagram(Design design, UnaryOperator<String> displayNames) {
+  /**
+   * @param displayNames what the component with an id is called
+   */
+  public FunctionDiagram(Design design, UnaryOperator<String> displayNames) {
     this.displayNames = displayNames;
     this.design = design;
     this.graph = DependencyGraph.of(design);
     this.proxies = new StoreProxies(design);
-    this.functions = FunctionBehavior.allOf(design);
-  }
-
-  /**
-   * A diagram, and what its legend has to explain.
-   *
-   * @param mermaid the source text; empty if no two components are connected
-   * @param hasDoubts whether an arrow is a guess
-   */
-  public record Picture(String mermaid, boolean hasDoubts) {
-    private static final Picture NONE = new Picture("", false);
-  }
-
-  /**
-   * Draws some components of a deployment.
-   *
-   * @param components those to draw, the most important first
-   * @param nodesMax with more, components share a box, and then the least important are left out
-   * @param displayNames what the component with an id is called
-   */
-  public static Picture of(
-      Design design, List<String> components, int nodesMax, UnaryOperator<String> displayNames) {
-    return new FunctionDiagram(design, displayNames).draw(components, nodesMax);
-  }
-
-  private Picture draw(List<String> requestedComponents, int nodesMax) {
-    List<Arrow> allArrows = arrows(requestedComponents);
-    List<String> components =
-        requestedComponents.stream()
-            .filter(it -> hasArrow(it, allArrows) || isConfirmedByAnswer(it))
+    this.grid = Grid.of(design);
+    this.needed =
+        grid.components().stream()
+            .filter(it -> grid.row(it).stream().anyMatch(Cell::isAffected))
             .toList();
-    // In a crowded diagram, a store that only one service uses shares that service's box.
-    Map<String, String> ownersByComponent =
-        components.size() > nodesMax ? soleUsers(components, allArrows) : Map.of();
-    List<String> candidates =
-        components.stream().filter(it -> !ownersByComponent.containsKey(it)).toList();
-    // An outage of a store is what readers look for first, so services make room for stores.
-    // A limit of 0 asks for no diagram at all, so it gets no spare boxes.
-    Set<String> keptComponents =
-        candidates.stream()
-            .sorted(Comparator.comparing(it -> !type(it).keepsState()))
-            .limit(
-                nodesMax > 0 && candidates.size() <= nodesMax + SPARE_NODES
-                    ? candidates.size()
-                    : nodesMax)
-            .collect(Collectors.toSet());
-    List<Arrow> arrows =
-        allArrows.stream()
-            .filter(
-                arrow ->
-                    (arrow.from().equals(USERS) || keptComponents.contains(arrow.from()))
-                        && keptComponents.contains(arrow.to()))
-            .toList();
-    // A diagram that only shows where users enter says nothing about dependencies.
-    if (arrows.stream().allMatch(it -> it.from().equals(USERS))) {
-      return Picture.NONE;
+    Stream<String> answered =
+        grid.functions().stream()
+            .filter(UserFunction::isConfirmed)
+            .flatMap(it -> grid.column(it.name()).stream())
+            .filter(it -> it.isAffected() && it.isEstablished())
+            .map(Cell::component);
+    this.components =
+        Stream.concat(needed.stream().limit(COMPONENTS_MAX), answered).distinct().toList();
+  }
+
+  /** Draws some of the {@link #arrows}; empty if there are none. */
+  public String mermaid(List<Arrow> arrows) {
+    if (arrows.isEmpty()) {
+      return "";
     }
     Flowchart chart = new Flowchart("LR");
     if (hasArrow(USERS, arrows)) {
       chart.node(USERS, NodeShape.ROUND, List.of("users"));
     }
-    List<String> drawn =
-        candidates.stream()
-            .filter(
-                id ->
-                    keptComponents.contains(id)
-                        && (hasArrow(id, arrows)
-                            || ownersByComponent.containsValue(id)
-                            || isConfirmedByAnswer(id)))
-            .toList();
-    for (String id : drawn) {
-      List<String> ownedComponents =
-          components.stream().filter(it -> id.equals(ownersByComponent.get(it))).toList();
-      String product = design.cluster(id).map(ProductNames::of).orElse("");
-      String ownedLabel =
-          ownedComponents.isEmpty()
-              ? ""
-              : "+ "
-                  + SharedPhrases.some(
-                      ownedComponents.stream().map(displayNames).toList(), /* shown= */ 1);
+    List<String> drawn = components.stream().filter(it -> hasArrow(it, arrows)).toList();
+    drawn.forEach(
+        id ->
+            chart.node(
+                id,
+                NodeShape.of(type(id)),
+                List.of(label(id), design.cluster(id).map(ProductNames::of).orElse(""))));
+    if (needed.size() > components.size()) {
       chart.node(
-          id,
-          NodeShape.of(type(id)),
-          List.of(
-              label(id),
-              product,
-              ownedLabel,
-              hasArrow(id, allArrows) ? "" : "no connection found"));
-    }
-    if (candidates.size() > drawn.size()) {
-      chart.node(
-          /* key= */ "",
-          NodeShape.ROUND,
-          List.of(candidates.size() - drawn.size() + " more, not drawn"));
+          "\0more", NodeShape.ROUND, List.of(needed.size() - drawn.size() + " more, not drawn"));
     }
     arrows.forEach(
         it ->
             chart.edge(
                 it.from(),
                 it.to(),
-                it.certain() ? Flowchart.Line.WAITS : Flowchart.Line.GUESSED,
-                it.line() == Flowchart.Line.GOES_ON ? "messages" : ""));
-    return new Picture(chart.toString(), arrows.stream().anyMatch(it -> !it.certain()));
+                it.isEstablished() ? Flowchart.Line.WAITS : Flowchart.Line.GUESSED,
+                it.meaning().label));
+    return chart.toString();
   }
 
   private static boolean hasArrow(String id, List<Arrow> arrows) {
     return arrows.stream().anyMatch(it -> it.from().equals(id) || it.to().equals(id));
-  }
-
-  /**
-   * Whether an interview answer says that a function needs the component. The answer does not name
-   * the caller.
-   */
-  private boolean isConfirmedByAnswer(String id) {
-    return functions.stream()
-        .anyMatch(it -> it.need(id).isPresent() && it.function().answers().outcome(id).isPresent());
   }
 
   private ComponentType type(String id) {
@@ -195,26 +149,11 @@ public final class FunctionDiagram {
             .orElse("");
   }
 
-  /** Maps each store or external service that only one service uses to that service. */
-  private Map<String, String> soleUsers(List<String> components, List<Arrow> arrows) {
-    Map<String, String> owners = new HashMap<>();
-    for (String id : components) {
-      List<Arrow> adjacentArrows =
-          arrows.stream().filter(it -> it.from().equals(id) || it.to().equals(id)).toList();
-      if ((type(id).keepsState() || type(id) == ComponentType.EXTERNAL_SERVICE)
-          && adjacentArrows.size() == 1
-          && design.service(adjacentArrows.get(0).from()).isPresent()) {
-        owners.put(id, adjacentArrows.get(0).from());
-      }
-    }
-    return owners;
-  }
-
   /**
    * Returns one arrow for each pair of components. A message path replaces a plain connection,
    * because it says more.
    */
-  private List<Arrow> arrows(List<String> components) {
+  public List<Arrow> arrows() {
     List<Arrow> messages =
         MessagePath.allOf(design).stream().flatMap(FunctionDiagram::arrowsOfMessagePath).toList();
     Set<Set<String>> pairsWithMessage =
@@ -228,12 +167,7 @@ public final class FunctionDiagram {
             .flatMap(it -> arrowOfEdge(it).stream())
             .filter(it -> !pairsWithMessage.contains(ends(it)) || isWaitForStore(it));
     Map<List<String>, Arrow> arrowsByPair = new LinkedHashMap<>();
-    Stream.of(
-            entryArrows(),
-            connections,
-            confirmedCalls()
-                .filter(it -> !pairsWithMessage.contains(ends(it)) || type(it.to()).keepsState()),
-            messages.stream())
+    Stream.of(entryArrows(), connections, messages.stream())
         .flatMap(it -> it)
         .filter(it -> it.from().equals(USERS) || components.contains(it.from()))
         .filter(it -> components.contains(it.to()) && !isDenied(it))
@@ -243,43 +177,38 @@ public final class FunctionDiagram {
                     List.of(arrow.from(), arrow.to()),
                     arrow,
                     (earlier, later) -> earlier.certain() ? earlier : later));
-    List<Arrow> arrows =
-        arrowsByPair.values().stream()
-            // An undirected line adds nothing to an arrow in the opposite direction.
-            .filter(
-                arrow ->
-                    arrow.line() != Flowchart.Line.EITHER_WAY
-                        || !arrowsByPair.containsKey(List.of(arrow.to(), arrow.from())))
-            .toList();
+    List<Arrow> arrows = new ArrayList<>(arrowsByPair.values());
+    grid.functions().forEach(it -> connectNeeds(it, arrows));
+    // A diagram that only shows where users enter says nothing about dependencies.
+    if (arrows.stream().allMatch(Arrow::isFromUsers)) {
+      return List.of();
+    }
     return arrows.size() <= ARROWS_MAX ? arrows : withoutDoubtful(arrows);
   }
 
   /** A store that carries messages can also be read and written. */
   private boolean isWaitForStore(Arrow arrow) {
-    return arrow.line() == Flowchart.Line.WAITS
+    return arrow.meaning() == Meaning.USES
         && type(arrow.to()).keepsState()
         && graph.edgesFrom(arrow.from()).stream()
             .anyMatch(it -> it.target().equals(arrow.to()) && it.type() == EdgeType.WAITS);
   }
 
-  /**
-   * Whether interview answers contradict an arrow: a function needs one end but is declared not to
-   * need the other, and no function needs both.
-   */
+  /** Whether a function needs one end, an answer denies the other, and no function needs both. */
   private boolean isDenied(Arrow arrow) {
-    return functions.stream()
-            .anyMatch(
-                it -> denies(it, arrow.from(), arrow.to()) || denies(it, arrow.to(), arrow.from()))
-        && functions.stream()
-            .noneMatch(
-                function ->
-                    /* Every function has users. */ (arrow.from().equals(USERS)
-                            || function.need(arrow.from()).isPresent())
-                        && function.need(arrow.to()).isPresent());
-  }
-
-  private static boolean denies(FunctionBehavior function, String denied, String needed) {
-    return function.function().answers().denies(denied) && function.need(needed).isPresent();
+    if (arrow.isFromUsers()) {
+      return false;
+    }
+    List<List<Cell>> ends =
+        grid.functions().stream()
+            .map(
+                it -> List.of(grid.cell(it.name(), arrow.from()), grid.cell(it.name(), arrow.to())))
+            .filter(it -> it.stream().anyMatch(Cell::isAffected))
+            .toList();
+    return ends.stream().noneMatch(it -> it.stream().allMatch(Cell::isAffected))
+        && ends.stream()
+            .flatMap(List::stream)
+            .anyMatch(it -> it.says(Outcome.UNAFFECTED) && it.author() != Cell.Author.FILES);
   }
 
   private static List<Arrow> withoutDoubtful(List<Arrow> arrows) {
@@ -295,54 +224,50 @@ public final class FunctionDiagram {
     return Set.copyOf(List.of(arrow.from(), arrow.to()));
   }
 
-  /**
-   * Returns the calls that interview answers confirm. An answer names no caller, so the files must
-   * connect the two components, or the target must be a store or provider of a function with only
-   * one service.
-   */
-  private Stream<Arrow> confirmedCalls() {
-    List<Arrow> arrows = new ArrayList<>();
-    for (FunctionBehavior function : functions) {
-      for (ComponentNeed need : function.needs()) {
-        Step caller = need.step().previous();
-        String target = need.component();
-        // Queued work and brokers are drawn from the message paths, and proxied stores through
-        // their proxy.
-        if (caller != null
-            && need.step().type() != EdgeType.QUEUED
-            && type(target) != ComponentType.BROKER
-            && function.function().answers().outcome(target).isPresent()
-            && proxies.before(caller.component(), target).isEmpty()
-            && (isConnected(caller.component(), target) || isUsedBySoleService(function, target))) {
-          arrows.add(
-              new Arrow(caller.component(), target, Flowchart.Line.WAITS, /* certain= */ true));
-        }
+  /** Connects a function to each established need that no arrow links to its other components. */
+  private void connectNeeds(UserFunction function, List<Arrow> arrows) {
+    List<Cell> needs =
+        grid.column(function.name()).stream()
+            .filter(it -> it.isAffected() && components.contains(it.component()))
+            .toList();
+    List<String> ids = needs.stream().map(Cell::component).toList();
+    List<String> handlers =
+        function.starts().stream()
+            .map(SystemFunction.Start::handler)
+            .filter(ids::contains)
+            .distinct()
+            .toList();
+    for (Cell need : needs) {
+      String id = need.component();
+      if (!need.isEstablished() || handlers.isEmpty() || handlers.contains(id)) {
+        continue;
+      }
+      List<Arrow> links =
+          arrows.stream().filter(it -> ends(it).contains(id) && ids.containsAll(ends(it))).toList();
+      String handler = handlers.get(0);
+      // A cell does not say which of several services has the need.
+      Arrow arrow =
+          new Arrow(
+              handler,
+              id,
+              Meaning.NEEDS,
+              Certainty.of(need.certainty().ground()).guessedUnless(handlers.size() == 1));
+      boolean settlesGuess =
+          arrow.isEstablished()
+              && links.stream().noneMatch(Arrow::isEstablished)
+              && arrows.removeIf(it -> it.from().equals(handler) && it.to().equals(id));
+      if (links.isEmpty() || settlesGuess) {
+        arrows.add(arrow);
       }
     }
-    return arrows.stream();
   }
 
-  /**
-   * Whether the files show that the source uses the target while it runs; a mere start order does
-   * not count.
-   */
-  private boolean isConnected(String source, String target) {
-    return graph.edgesFrom(source).stream()
-        .anyMatch(it -> it.target().equals(target) && it.type() != EdgeType.STARTUP);
-  }
-
-  /**
-   * Whether a store or provider without any detected caller can only be used by the function's
-   * single service.
-   */
-  private boolean isUsedBySoleService(FunctionBehavior function, String target) {
-    return (type(target).keepsState() || type(target) == ComponentType.EXTERNAL_SERVICE)
-        && graph.edges().stream().noneMatch(it -> it.target().equals(target))
-        && function.needs().stream()
-                // A gateway through which the request only passes is not a possible caller.
-                .filter(it -> !it.step().isPassed() && type(it.component()).answersRequests())
-                .count()
-            == 1;
+  /** A published port alone does not show that users wait for a service: it may be a debugger's. */
+  private boolean servesUsers(UserFunction function, SystemFunction.Start start) {
+    Cell own = grid.cell(function.name(), start.handler());
+    return start.by() == SystemFunction.Cause.REQUEST
+        && start.access().isShown()
+        && own.outcome().flatMap(Outcome::edgeType).filter(it -> it != EdgeType.QUEUED).isPresent();
   }
 
   /**
@@ -351,9 +276,9 @@ public final class FunctionDiagram {
    */
   private Stream<Arrow> entryArrows() {
     List<Arrow> arrows = new ArrayList<>();
-    for (FunctionBehavior function : functions) {
-      for (SystemFunction.Start start : function.function().starts()) {
-        if (start.by() == SystemFunction.Cause.REQUEST && start.access().isShown()) {
+    for (UserFunction function : grid.functions()) {
+      for (SystemFunction.Start start : function.starts()) {
+        if (servesUsers(function, start)) {
           String from = USERS;
           for (String next :
               Stream.concat(start.through().stream(), Stream.of(start.handler())).toList()) {
@@ -361,9 +286,10 @@ public final class FunctionDiagram {
                 new Arrow(
                     from,
                     next,
-                    Flowchart.Line.WAITS,
+                    Meaning.USES,
                     from.equals(USERS)
                         ? graph.isExposed(next)
+                            && (!start.isCauseGuessed() || function.isConfirmed())
                         : !start.access().presumed().contains(from)));
             from = next;
           }
@@ -382,8 +308,8 @@ public final class FunctionDiagram {
         .flatMap(
             broker ->
                 Stream.of(
-                    new Arrow(path.producer(), broker.id(), Flowchart.Line.GOES_ON, knowsSender),
-                    new Arrow(broker.id(), path.consumer(), Flowchart.Line.GOES_ON, knowsReceiver)))
+                    new Arrow(path.producer(), broker.id(), Meaning.SENDS, knowsSender),
+                    new Arrow(broker.id(), path.consumer(), Meaning.SENDS, knowsReceiver)))
         .filter(it -> !it.from().isEmpty() && !it.to().isEmpty());
   }
 
@@ -404,23 +330,18 @@ public final class FunctionDiagram {
     // (consuming) alone.
     if (edge.type() == EdgeType.QUEUED
         && (targetsStore || edge.basis() == Wiring.Basis.CONNECTION)) {
-      return Optional.of(new Arrow(edge.target(), edge.source(), Flowchart.Line.GOES_ON, isShown));
+      return Optional.of(new Arrow(edge.target(), edge.source(), Meaning.SENDS, isShown));
     }
     // A bare connection to a broker does not show whether the client sends or receives.
     if (type(edge.target()) == ComponentType.BROKER
         && edge.basis() == Wiring.Basis.CONNECTION
         && !sends(edge)) {
-      return Optional.of(
-          new Arrow(edge.source(), edge.target(), Flowchart.Line.EITHER_WAY, isShown));
+      return Optional.of(new Arrow(edge.source(), edge.target(), Meaning.USES, isShown));
     }
     boolean isMessage =
         type(edge.target()) == ComponentType.BROKER || edge.type() == EdgeType.QUEUED;
     return Optional.of(
-        new Arrow(
-            edge.source(),
-            edge.target(),
-            isMessage ? Flowchart.Line.GOES_ON : Flowchart.Line.WAITS,
-            isShown));
+        new Arrow(edge.source(), edge.target(), isMessage ? Meaning.SENDS : Meaning.USES, isShown));
   }
 
   private boolean sends(Edge edge) {

@@ -1,50 +1,37 @@
 package godmode.templates.page;
 
-import godmode.core.analysis.remedy.Fix;
+import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.requirement.Requirement.Kind;
 import godmode.core.judgment.risk.Risk;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The requirements that are not met and the greatest risks, each with the change that it needs. */
 final class FixList {
 
-  /** How many entries unmet requirements, called gaps, may take. */
-  private static final int GAPS_MAX = 2;
+  /** A risk without a trigger does its damage already. */
+  static final Comparator<Risk> BROKEN_FIRST =
+      Comparator.comparing(it -> it.trigger() != Risk.Trigger.NONE);
 
   private final PageContext context;
-  private final List<Item> items = new ArrayList<>();
 
-  /** An entry has no risk if only a requirement calls for its fix. */
-  private record Item(Statement statement, Fix fix, Optional<Risk> risk) {}
-
-  /** What is broken today comes first, then what the design record requires, then the ranking. */
   FixList(PageContext context) {
     this.context = context;
-    context.risks().stream().filter(it -> it.trigger() == Risk.Trigger.NONE).forEach(this::add);
-    int maxItemCount = items.size() + GAPS_MAX;
-    Set<Fix> listed = new HashSet<>();
-    for (Requirement gap : context.gaps()) {
-      if (items.size() < maxItemCount && gap.change().filter(listed::add).isPresent()) {
-        context.risks().stream()
-            .filter(it -> settles(it, gap))
-            .findFirst()
-            .ifPresentOrElse(this::add, () -> add(gap));
-      }
-    }
-    context.risks().stream().filter(it -> !isPremature(it)).forEach(this::add);
   }
 
-  /** Whether a risk lies in how a service sends or handles messages, and not in their broker. */
-  static boolean isInMessageCode(PageContext context, Risk risk) {
-    return (risk.damage() == Risk.Damage.LOST_MESSAGES
-            || risk.damage() == Risk.Damage.REPEATED_WORK)
-        && !context.isStore(risk.component());
+  /** What the design record requires comes first, then what is broken today, then the ranking. */
+  Stream<Statement> lines() {
+    FixText text = new FixText(context);
+    Stream<Statement> required =
+        Grouping.by(context.gaps().stream(), Requirement::change)
+            .map(it -> it.get(0))
+            .map(gap -> context.riskBehind(gap).map(text::of).orElseGet(() -> text.of(gap)));
+    Stream<Statement> ranked =
+        context.risks().stream().filter(it -> !isPremature(it)).sorted(BROKEN_FIRST).map(text::of);
+    return Grouping.by(Stream.concat(required, ranked), Statement::id).map(it -> it.get(0));
   }
 
   /**
@@ -58,17 +45,6 @@ final class FixList {
             .flatMap(it -> it.components().stream())
             .toList()
             .containsAll(risk.components());
-  }
-
-  private void add(Risk risk) {
-    if (items.stream().noneMatch(it -> it.risk().equals(Optional.of(risk)))) {
-      items.add(new Item(new FixText(context).of(risk), risk.fix(), Optional.of(risk)));
-    }
-  }
-
-  private void add(Requirement gap) {
-    Fix fix = gap.change().orElseThrow();
-    items.add(new Item(new FixText(context).of(gap, fix), fix, Optional.empty()));
   }
 
   /** Whether a risk does the damage that a requirement forbids, through the line that breaks it. */
@@ -87,29 +63,5 @@ final class FixList {
         };
     return broken.contains(gap.kind())
         && gap.evidence().stream().limit(1).anyMatch(risk.evidence()::contains);
-  }
-
-  List<Statement> statements(int max) {
-    return items.stream().limit(max).map(Item::statement).toList();
-  }
-
-  /** Whether a shown fix is not safe to apply as it stands. */
-  boolean needsSteps(int max) {
-    return items.stream().limit(max).anyMatch(it -> !it.fix().steps().isEmpty());
-  }
-
-  /** How many risks the page leaves to the reports. */
-  long omitted(int max) {
-    List<Risk> shown = items.stream().limit(max).flatMap(it -> it.risk().stream()).toList();
-    return context.risks().stream().filter(it -> !shown.contains(it)).count();
-  }
-
-  /** The components that the shown fixes are about. */
-  List<String> components(int max) {
-    return items.stream()
-        .limit(max)
-        .flatMap(it -> it.risk().stream())
-        .flatMap(it -> it.components().stream())
-        .toList();
   }
 }

@@ -5,6 +5,7 @@ import godmode.core.analysis.delivery.DeliveryCause;
 import godmode.core.analysis.delivery.Hazard;
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.facts.catalog.Technology;
+import godmode.core.facts.fact.Conclusion;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.risk.Risk;
 import godmode.core.judgment.risk.RiskText;
@@ -22,25 +23,26 @@ final class FixText {
     this.context = context;
   }
 
-  Statement of(Requirement gap, Fix fix) {
+  Statement of(Requirement gap) {
+    Fix fix = gap.change().orElseThrow();
     Sentence sentence =
         context
-            .about(gap, gap.evidence(), gap.subject())
+            .sentence(gap.evidence(), gap.subject())
             .marking(context.components())
-            .bold(gap.label() + " must " + gap.need() + ".")
+            .bold(Lead.harm(gap) + ".")
             // The final period is removed, because the citation comes before it.
             .prose(" " + gap.have().replaceFirst("\\.$", ""))
             .cited()
             .marking(List.of(gap.subject()))
             .prose(". " + fix.action());
-    return finish(sentence, fix);
+    return finish(sentence, fix).states(context.id(gap), gap);
   }
 
   Statement of(Risk risk) {
     RiskText text = risk.text();
     Sentence sentence =
         context
-            .about(risk, context.inFiles(risk.evidence(), risk.component()), risk.component())
+            .sentence(context.inFiles(risk.evidence(), risk.component()), risk.component())
             .marking(mentioned(risk))
             .bold(context.capitalized(text.headline()))
             .prose(text.cause().isEmpty() ? "" : ": " + text.cause())
@@ -53,7 +55,11 @@ final class FixText {
     if (!text.others().isEmpty()) {
       sentence.text(" The same cause was found in ").names(text.others()).text(".");
     }
-    return finish(sentence, risk.fix());
+    Stream<Requirement> gaps = context.gaps().stream().filter(it -> FixList.settles(risk, it));
+    return finish(sentence, risk.fix())
+        .states(
+            LineId.Kind.RISK.of(risk.id()),
+            Stream.concat(Stream.of(risk), gaps).toArray(Conclusion[]::new));
   }
 
   /**
@@ -81,8 +87,8 @@ final class FixText {
    * Ends the entry. A dagger refers to the footnote about fixes that need steps on a running
    * system.
    */
-  private static Statement finish(Sentence sentence, Fix fix) {
-    return sentence.text(fix.steps().isEmpty() ? "" : " †").cell();
+  private static Sentence finish(Sentence sentence, Fix fix) {
+    return sentence.text(fix.steps().isEmpty() ? "" : " †");
   }
 
   /** Says which messages the cited line concerns, since "a message" alone tells nobody. */

@@ -3,8 +3,9 @@ package godmode.templates.page;
 import godmode.core.analysis.failure.FailureModel;
 import godmode.core.analysis.failure.Fault;
 import godmode.core.analysis.failure.StoreAnalysis;
-import godmode.core.analysis.function.ComponentNeed;
+import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.FunctionBehavior;
+import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.function.UserFunction;
 import godmode.core.analysis.impact.StoreOutcome;
 import godmode.core.assembly.design.CitedLocationChooser;
@@ -16,6 +17,7 @@ import godmode.core.assembly.evidence.Installation;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.fact.SourceLocation;
+import godmode.core.facts.vocabulary.EnumSpelling;
 import godmode.core.facts.vocabulary.Orchestrator;
 import godmode.core.facts.vocabulary.ReplicationFamily;
 import godmode.core.facts.vocabulary.SharedPhrases;
@@ -26,13 +28,14 @@ import godmode.core.judgment.risk.Risk;
 import godmode.core.judgment.risk.SystemAnalysis;
 import godmode.core.judgment.wording.FaultDescription;
 import godmode.templates.failures.ShownSystem;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * What all sections of the CAP analysis page share: the deployment that it describes, queries about
- * it, and the {@code about} methods, which start a sentence that cites its evidence.
+ * it, and the {@code sentence} methods, which start a sentence that cites its evidence.
  */
 final class PageContext {
   private final Review review;
@@ -40,8 +43,6 @@ final class PageContext {
   private final List<Requirement> requirements;
 
   private final String pathToRoot;
-
-  private final int namesMax;
 
   private final ShortNames shortNames;
 
@@ -56,25 +57,11 @@ final class PageContext {
             .filter(requirement -> requirement.environment().equals(analysis.environment()))
             .toList();
     this.pathToRoot = pathToRoot;
-    this.namesMax = Integer.MAX_VALUE;
+
     this.shortNames =
         new ShortNames(
             analysis.graph().nodes().stream().map(RuleSubject::id).toList(),
             design().clusters().stream().map(Cluster::id).toList());
-  }
-
-  private PageContext(PageContext original, int namesMax) {
-    this.review = original.review;
-    this.analysis = original.analysis;
-    this.requirements = original.requirements;
-    this.pathToRoot = original.pathToRoot;
-    this.shortNames = original.shortNames;
-    this.namesMax = namesMax;
-  }
-
-  /** The same, for sentences that list at most this many components. */
-  PageContext naming(int max) {
-    return new PageContext(this, max);
   }
 
   ShortNames shortNames() {
@@ -102,15 +89,31 @@ final class PageContext {
     return requirements;
   }
 
-  /** The requirements that are not met or at risk, the worst first. */
+  /** The requirements that are not met or at risk, the costliest first. */
   List<Requirement> gaps() {
-    return requirements.stream().filter(requirement -> requirement.status().isGap()).toList();
+    return requirements.stream()
+        .filter(it -> it.status().isGap())
+        .sorted(Comparator.comparing(Requirement::kind))
+        .toList();
+  }
+
+  /** The risk that is the reason for a gap. */
+  Optional<Risk> riskBehind(Requirement gap) {
+    return risks().stream().filter(it -> FixList.settles(it, gap)).findFirst();
+  }
+
+  /** A gap and the risk behind it are one conclusion for readers. */
+  LineId id(Requirement gap) {
+    return riskBehind(gap)
+        .map(it -> LineId.Kind.RISK.of(it.id()))
+        .orElseGet(() -> LineId.Kind.REQUIREMENT.of(EnumSpelling.of(gap.kind()), gap.subject()));
   }
 
   /** The risks for the product, the greatest first. On one host, replicas help against little. */
   List<Risk> risks() {
     boolean isOnOneHost = isOnOneHost();
     return analysis.risks().stream()
+        .filter(Risk::isEstablished)
         .filter(it -> !(isOnOneHost && it.isOutageOfComponent()))
         .filter(
             it ->
@@ -118,9 +121,15 @@ final class PageContext {
         .toList();
   }
 
-  /** The established and the proposed needs. Monitoring is not something that users lose. */
-  List<ComponentNeed> needs(FunctionBehavior function) {
-    return function.needs().stream().filter(it -> !isTelemetry(it.component())).toList();
+  Grid grid() {
+    return Grid.of(design());
+  }
+
+  UserFunction function(Cell cell) {
+    return grid().functions().stream()
+        .filter(it -> it.name().equals(cell.function()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** What a fault does to a store; empty unless that is established. */
@@ -131,20 +140,10 @@ final class PageContext {
                 !it.isUnknown() && new StoreOutcome(store.subject(), it.outcome()).isEstablished());
   }
 
-  /** Functions in a sentence, in quotes because their names are phrases. */
-  String names(List<FunctionBehavior> selectedFunctions) {
-    return names(selectedFunctions, "every function");
-  }
-
-  /**
-   * @param phraseForAll what stands for all functions of the page
-   */
-  String names(List<FunctionBehavior> selectedFunctions, String phraseForAll) {
-    return selectedFunctions.size() > 1 && selectedFunctions.size() == functions().size()
-        ? phraseForAll
-        : SharedPhrases.some(
-            selectedFunctions.stream().map(it -> '"' + it.function().label() + '"').toList(),
-            namesMax - 1);
+  /** The functions of these cells, in quotes because their names are phrases. */
+  String functionsOf(List<Cell> cells) {
+    return SharedPhrases.list(
+        cells.stream().map(it -> '"' + function(it).label() + '"').distinct().toList());
   }
 
   /** A clause as the start of a sentence. A component or a setting keeps its spelling. */
@@ -234,20 +233,15 @@ final class PageContext {
     return analysis.graph().nodes().stream().map(RuleSubject::id).toList();
   }
 
-  /** Whether any function needs a component, if only by a guess. */
-  boolean isNeeded(String component) {
-    return functions().stream().anyMatch(it -> it.need(component).isPresent());
-  }
-
-  /** Starts a sentence about a fact that these places show. */
-  Sentence about(Record fact, List<SourceLocation> places) {
-    return new Sentence(fact, places, pathToRoot, namesMax, shortNames, this::isStore);
+  /** Starts a sentence about something that these places show. */
+  Sentence sentence(List<SourceLocation> places) {
+    return new Sentence(places, pathToRoot, shortNames);
   }
 
   /** The same, for a fact that may have no place but the definition of its component. */
-  Sentence about(Record fact, List<SourceLocation> places, String component) {
+  Sentence sentence(List<SourceLocation> places, String component) {
     List<SourceLocation> placesInDeployment = places.stream().filter(it -> !isForeign(it)).toList();
-    return about(fact, placesInDeployment.isEmpty() ? definition(component) : placesInDeployment);
+    return sentence(placesInDeployment.isEmpty() ? definition(component) : placesInDeployment);
   }
 
   /** These places, after the definition of the component if the first is only the design record. */
@@ -283,12 +277,5 @@ final class PageContext {
         .flatMap(it -> it)
         .limit(1)
         .toList();
-  }
-
-  /** Where the work of a function begins. */
-  List<SourceLocation> definition(UserFunction function) {
-    List<SourceLocation> entryPlaces =
-        function.starts().stream().flatMap(it -> it.evidence().stream()).limit(1).toList();
-    return entryPlaces.isEmpty() ? definition(function.starts().get(0).handler()) : entryPlaces;
   }
 }

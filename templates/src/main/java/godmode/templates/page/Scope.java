@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Which deployment the page describes, and which it does not. Both are named by their files. */
+/** Which deployment the page describes, named by its files. */
 final class Scope {
   private static final int PATHS_MAX = 3;
 
@@ -34,7 +34,7 @@ final class Scope {
   }
 
   private Statement subject(Deployment deployment) {
-    Sentence sentence = context.about(deployment, context.files()).text("Describes ");
+    Sentence sentence = context.sentence(context.files()).text("Describes ");
     Environment name = deployment.environment().base();
     boolean sharesFiles =
         siblingDeployments.stream()
@@ -57,7 +57,10 @@ final class Scope {
           .text(i == 0 ? "" : i == groups.size() - 1 ? " and " : ", ")
           .file(commonFolder(group));
     }
-    return sentence.text(groups.size() > shownCount ? " and elsewhere" : "").end();
+    return sentence
+        .text(groups.size() > shownCount ? " and elsewhere" : "")
+        .text(".")
+        .states(LineId.Kind.DEPLOYMENT.of(), Quoted.FROM_FILES);
   }
 
   /** Many paths are grouped by their top folder, the largest group first. */
@@ -84,42 +87,5 @@ final class Scope {
 
   private static Predicate<String> isIn(String folder) {
     return path -> path.equals(folder) || path.startsWith(folder + "/");
-  }
-
-  Optional<Statement> otherDeployments() {
-    return context
-        .deployment()
-        .filter(deployment -> !labels(deployment).isEmpty())
-        .map(
-            deployment ->
-                context
-                    .about(deployment, context.files())
-                    .text("Other configurations: ")
-                    .names(labels(deployment))
-                    .end());
-  }
-
-  private List<String> labels(Deployment deployment) {
-    return siblingDeployments.stream()
-        // A subset of this deployment's Compose files is not another configuration.
-        .filter(it -> !context.isOnOneHost() || !deployment.files().containsAll(it.files()))
-        .map(it -> label(it, deployment))
-        // The placeholder name "default" would tell readers nothing.
-        .filter(it -> !it.equals(Environment.DEFAULT.name()))
-        .distinct()
-        .toList();
-  }
-
-  /**
-   * Returns the one path that sets another deployment apart, or else its name. If several paths do
-   * and its files name no environment, the first path is used.
-   */
-  private static String label(Deployment other, Deployment deployment) {
-    List<String> distinguishingPaths =
-        other.files().stream().filter(it -> !deployment.files().contains(it)).toList();
-    boolean hasName = !other.environment().base().equals(Environment.DEFAULT);
-    return distinguishingPaths.isEmpty() || (distinguishingPaths.size() > 1 && hasName)
-        ? other.environment().name()
-        : distinguishingPaths.get(0);
   }
 }

@@ -1,18 +1,17 @@
 package godmode.templates.page;
 
+import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.templates.UntrustedTextEscaper;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Builds the Markdown of a {@link Statement}, which is a sentence or table cell of the CAP
- * analysis. All text that is added is escaped.
+ * Builds a sentence or a table cell of the page, in Markdown and as plain text. All text that is
+ * added is escaped.
  */
 final class Sentence {
   /**
@@ -24,43 +23,28 @@ final class Sentence {
   /** A phrase in quotes, such as a function, or a word with all that makes it a path or setting. */
   private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|[/$]?\\w(?:[\\w.:/@=-]*\\w)?");
 
-  private final Record fact;
-
   /** The locations of the evidence; links lead to the first. */
   private final List<SourceLocation> places;
 
   private final String pathToRoot;
-  private final int namesMax;
 
   private final ShortNames shortNames;
 
-  private final Predicate<String> isStore;
+  private final StringBuilder plain = new StringBuilder();
   private final StringBuilder markdown = new StringBuilder();
   private Collection<String> componentsShownAsCode = List.of();
 
   /**
-   * Starts a sentence about a fact.
-   *
    * @param pathToRoot the relative path from the page to the reviewed directory
-   * @param namesMax the length above which a list of names is cut
-   * @param isStore identifies stores, which a cut list shows first
    */
-  Sentence(
-      Record fact,
-      List<SourceLocation> places,
-      String pathToRoot,
-      int namesMax,
-      ShortNames shortNames,
-      Predicate<String> isStore) {
-    this.isStore = isStore;
+  Sentence(List<SourceLocation> places, String pathToRoot, ShortNames shortNames) {
     this.shortNames = shortNames;
-    this.namesMax = namesMax;
-    this.fact = fact;
     this.places = places;
     this.pathToRoot = pathToRoot;
   }
 
   Sentence text(String text) {
+    plain.append(shortNames.in(text));
     // The escaper trims, and a space at either end separates this part from its neighbors.
     markdown
         .append(text.startsWith(" ") ? " " : "")
@@ -106,6 +90,12 @@ final class Sentence {
     return text.isEmpty() ? this : text(text);
   }
 
+  Sentence add(Text text) {
+    markdown.append(text.markdown());
+    plain.append(text.plain());
+    return this;
+  }
+
   Sentence bold(String text) {
     markdown.append("**");
     appendMarkingComponents(text.strip());
@@ -119,6 +109,7 @@ final class Sentence {
     if (!SharedPhrases.component(text).equals(text)) {
       return text(SharedPhrases.component(text));
     }
+    plain.append(text);
     markdown.append(
         SAFE_AS_CODE.matcher(text).matches()
             ? "`" + text + "`"
@@ -126,23 +117,16 @@ final class Sentence {
     return this;
   }
 
-  /** Names of components: {@code a, b and c}, or the first ones and the number of the others. */
+  /** Names of components: {@code a, b and c}. */
   Sentence names(List<String> names) {
     return names(names, "and");
   }
 
-  Sentence names(List<String> allNames, String conjunction) {
-    int shownCount = allNames.size() <= namesMax ? allNames.size() : namesMax - 1;
-    List<String> names =
-        shownCount == allNames.size()
-            ? allNames
-            : allNames.stream().sorted(Comparator.comparing(it -> !isStore.test(it))).toList();
-    for (int i = 0; i < shownCount; i++) {
+  Sentence names(List<String> names, String conjunction) {
+    for (int i = 0; i < names.size(); i++) {
       text(i == 0 ? "" : i == names.size() - 1 ? " " + conjunction + " " : ", ").code(names.get(i));
     }
-    return shownCount == names.size()
-        ? this
-        : text(" " + conjunction + " " + (names.size() - shownCount) + " more");
+    return this;
   }
 
   /** Adds text that links to the first piece of evidence. */
@@ -160,6 +144,7 @@ final class Sentence {
   }
 
   private Sentence link(String text, String target) {
+    plain.append(text);
     markdown.append('[').append(UntrustedTextEscaper.markdown(text)).append("](");
     markdown.append(pathToRoot).append(target).append(')');
     return this;
@@ -176,13 +161,20 @@ final class Sentence {
     return linked(place.file().substring(place.file().lastIndexOf('/') + 1) + ":" + place.line());
   }
 
-  /** Ends it as a table cell. */
-  Statement cell() {
-    return new Statement(fact, places, markdown.toString());
+  Text cell() {
+    return new Text(markdown.toString(), plain.toString());
   }
 
-  /** Ends it with a full stop. */
-  Statement end() {
-    return text(".").cell();
+  Statement states(LineId id, Conclusion... conclusions) {
+    return new Statement(id, List.of(conclusions), places, List.of(cell()));
+  }
+
+  Question asks(LineId id) {
+    return new Question(id, places, List.of(cell()));
+  }
+
+  /** Somebody's words with a final full stop, unless they have their own. */
+  static String ended(String words) {
+    return words.matches("(?s).*[.!?]") ? words : words + ".";
   }
 }

@@ -1,17 +1,26 @@
 package godmode.templates.page;
 
+import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.fact.SourceLocation;
 import java.util.List;
 
 /**
- * A sentence or a table cell of the page. There is none without a fact.
+ * A line that states something. It cannot be made from a guess.
  *
- * @param fact what it was rendered from, such as a risk or the outcome of a fault
- * @param places where the files or the design record show that fact, the most telling first
- * @param markdown its text, in which everything from the repository is escaped
+ * @param conclusions all that it states; a row has one for each cell that is not a question mark
  */
-public record Statement(Record fact, List<SourceLocation> places, String markdown) {
+public record Statement(
+    LineId id,
+    List<? extends Conclusion> conclusions,
+    List<SourceLocation> places,
+    List<Text> cells)
+    implements Line {
   public Statement {
+    if (conclusions.isEmpty() || !conclusions.stream().allMatch(Conclusion::isEstablished)) {
+      throw new IllegalArgumentException(id + " is not established");
+    }
+    conclusions = List.copyOf(conclusions);
     places = List.copyOf(places);
+    cells = List.copyOf(cells);
   }
 }

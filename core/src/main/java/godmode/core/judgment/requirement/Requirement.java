@@ -2,6 +2,8 @@ package godmode.core.judgment.requirement;
 
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.evidence.Environment;
+import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.fact.Fact;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.review.MissingFact;
@@ -38,7 +40,8 @@ public record Requirement(
     String path,
     Fact<?> promise,
     List<SourceLocation> evidence,
-    List<Fact<?>> facts) {
+    List<Fact<?>> facts)
+    implements Conclusion {
   public Requirement {
     evidence = List.copyOf(evidence);
     facts = List.copyOf(facts);
@@ -112,6 +115,13 @@ public record Requirement(
     public boolean isGap() {
       return this == BROKEN || this == AT_RISK;
     }
+  }
+
+  @Override
+  public Certainty certainty() {
+    return Certainty.ANSWERED
+        .varyingIf(status == Status.AT_RISK)
+        .guessedUnless(status.isGap() || status == Status.MET);
   }
 
   /** The subject in a sentence. The name of a function is a phrase, so it is in quotes. */

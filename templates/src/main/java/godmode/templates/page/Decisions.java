@@ -6,11 +6,11 @@ import godmode.core.assembly.design.DecisionOrigin;
 import godmode.core.assembly.design.DeclaredFunction;
 import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.DesignRecordKey;
+import godmode.core.assembly.design.DismissedRisk;
 import godmode.core.assembly.design.FunctionPromise;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.FailureDomain;
-import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.requirement.Requirement;
 import java.util.ArrayList;
@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Builds the page's table of decisions: what the design record decides about functions and data,
- * and whether the files meet it. A gap is a decision that they do not meet.
+ * Builds the page's list of decisions: what the design record decides about functions and data, and
+ * whether the files meet it. A gap is a decision that they do not meet.
  */
-final class DecidedTable {
+final class Decisions {
   private static final String PARTITION = "data.*.partition";
 
   /** The words for decisions about a class of data, by field and value; * is any other value. */
@@ -77,26 +77,7 @@ final class DecidedTable {
               Map.of("true", "may run twice", "false", "must not run twice")),
           new Phrase(
               FunctionPromise.UNREACHABLE,
-              Map.of("refuse", "fails if cut off (CP)", "continue", "goes on if cut off (AP)")));
-
-  /**
-   * The same phrases for a function that has no waiting caller, or needs no store of data. It gains
-   * no consistency by stopping, so its refusal is not labeled CP.
-   */
-  private static final List<Phrase> ABOUT_OTHER_WORK =
-      ABOUT_FUNCTIONS.stream()
-          .map(
-              it ->
-                  it.field().equals(FunctionPromise.UNREACHABLE)
-                      ? new Phrase(
-                          it.field(),
-                          Map.of(
-                              "refuse",
-                              "stops if cut off",
-                              "continue",
-                              "accepts work if cut off (AP)"))
-                      : it)
-          .toList();
+              Map.of("refuse", "refuses if cut off", "continue", "goes on if cut off")));
 
   /**
    * The words for one field of the design record.
@@ -120,49 +101,36 @@ final class DecidedTable {
    *
    * @param names the name of the function, or the ids of the stores
    * @param isPhrase whether its names are words, and not the names of components
-   * @param isKept whether people only accepted the proposal to keep it as it is, which still holds
    * @param reason why people decided so, from the record; may be empty
    */
   private record Subject(
-      List<String> names,
-      boolean isPhrase,
-      List<Decision> decisions,
-      boolean isKept,
-      String reason) {}
+      List<String> names, boolean isPhrase, List<Decision> decisions, String reason) {}
 
   private final PageContext context;
   private final DeclaredValues declared;
 
   private final List<Requirement> requirements;
 
-  DecidedTable(PageContext context) {
+  Decisions(PageContext context) {
     this.context = context;
     this.declared = context.review().declared();
     this.requirements = context.requirements();
   }
 
-  /**
-   * Subjects with the same decisions share a row, and those with a gap come first. A proposal that
-   * was accepted without a reason only repeats the rest of the page.
-   */
-  PageTable table(int rowsMax) {
+  /** Subjects with a gap come first. A proposal that was only accepted is no decision. */
+  Section section() {
     Stream<Subject> subjects =
         Stream.of(system(), functions(), data())
             .flatMap(it -> it)
-            .filter(
-                subject ->
-                    !subject.decisions().isEmpty()
-                        && (!subject.isKept() || !subject.reason().isBlank()))
+            .filter(subject -> !subject.decisions().isEmpty() || !subject.reason().isBlank())
             .sorted(
                 Comparator.comparing(
                     subject ->
                         subject.decisions().stream()
                             .noneMatch(decision -> gap(decision).isPresent())));
-    Stream<List<Subject>> alike =
-        Grouping.by(subjects, it -> List.of(it.isPhrase(), decisions(it).markdown(), it.reason()));
-    return new PageTable(
-            "about", List.of("decision", "why"), alike.limit(rowsMax).map(this::row).toList())
-        .withoutEmptyEnd();
+    return Section.Kind.DECISIONS.of(
+        Stream.concat(
+            subjects.map(this::line), DismissedRisk.allOf(declared).stream().map(this::line)));
   }
 
   /** How many failures the system as a whole must survive. */
@@ -188,14 +156,11 @@ final class DecidedTable {
                     .at(path)
                     .map(it -> new Decision(path, words, it.origin().place()))
                     .stream())
+        .filter(it -> !isAcceptedProposal(it))
         .map(
             it ->
                 new Subject(
-                    List.of("the system"),
-                    /* isPhrase= */ true,
-                    List.of(it),
-                    isAcceptedProposal(it),
-                    /* reason= */ ""));
+                    List.of("the system"), /* isPhrase= */ true, List.of(it), /* reason= */ ""));
   }
 
   private boolean isAcceptedProposal(Decision decision) {
@@ -222,11 +187,7 @@ final class DecidedTable {
                 subject(
                     List.of(function.name()),
                     function.name(),
-                    // Only a function whose requests wait for a store of data trades availability
-                    // for consistency.
-                    TradeOffs.refusesForData(context, function)
-                        ? ABOUT_FUNCTIONS
-                        : ABOUT_OTHER_WORK,
+                    ABOUT_FUNCTIONS,
                     DeclaredFunction.BECAUSE));
   }
 
@@ -252,14 +213,13 @@ final class DecidedTable {
     List<Decision> decisions =
         phrases.stream()
             .flatMap(it -> decision(it, recordKey).stream())
-            .filter(it -> !isMoot(it, names, recordKey))
+            .filter(it -> !isMoot(it, names, recordKey) && !isAcceptedProposal(it))
             .toList();
-    boolean isKept = decisions.stream().allMatch(this::isAcceptedProposal);
+
     return new Subject(
         names,
         reasonField.equals(DeclaredFunction.BECAUSE),
         decisions,
-        isKept,
         declared.text(DesignRecordKey.of(reasonField, recordKey)).orElse(""));
   }
 
@@ -303,43 +263,49 @@ final class DecidedTable {
         .anyMatch(requirement -> requirement.kind() == Requirement.Kind.FUNCTION_LOSS);
   }
 
-  private Sentence about(Subject subject) {
-    return context.about(
-        subject, subject.decisions().stream().flatMap(it -> it.at().stream()).toList());
+  private Statement line(DismissedRisk risk) {
+    return context
+        .sentence(risk.places())
+        .text("The risk ")
+        .code(risk.id())
+        .text(" is ")
+        .linked("ruled out")
+        .text(": " + Sentence.ended(risk.because()))
+        .states(LineId.Kind.DISMISSED.of(risk.id()), Quoted.FROM_RECORD);
   }
 
-  private List<Optional<Statement>> row(List<Subject> group) {
-    Subject representative = group.get(0);
-    List<String> names = group.stream().flatMap(it -> it.names().stream()).toList();
-    Sentence nameCell =
-        representative.isPhrase()
-            ? about(representative).linked(String.join(", ", names))
-            : about(representative).names(names);
-    return List.of(
-        Optional.of(nameCell.cell()),
-        Optional.of(decisions(representative)),
-        Optional.of(representative.reason())
-            .filter(it -> !it.isBlank())
-            .map(it -> about(representative).text(it).cell()));
-  }
-
-  private Statement decisions(Subject subject) {
-    Sentence cell = about(subject);
-    String separator = "";
+  private Statement line(Subject subject) {
+    Sentence sentence =
+        context.sentence(subject.decisions().stream().flatMap(it -> it.at().stream()).toList());
+    if (subject.isPhrase()) {
+      sentence.linked(subject.names().get(0));
+    } else {
+      sentence.names(subject.names());
+    }
+    String separator = ": ";
     for (Decision decision : subject.decisions()) {
-      cell.text(separator + decision.words());
+      sentence.text(separator + decision.words());
       unmet(decision)
           .ifPresent(
               requirement ->
                   (requirement.status().isGap()
-                          ? cell.text(" (").bold(requirement.status().word())
-                          : cell.text(" (not verified"))
+                          ? sentence.text(" (").bold(requirement.status().word())
+                          : sentence.text(" (not verified"))
                       .text(")"));
       if (isMetForCrashes(decision)) {
-        cell.text(" (checked only for crashes and restarts)");
+        sentence.text(" (checked only for crashes and restarts)");
       }
       separator = "; ";
     }
-    return cell.cell();
+    return sentence
+        .text(
+            subject.reason().isBlank()
+                ? "."
+                : (subject.decisions().isEmpty() ? ": " : ". Reason: ")
+                    + Sentence.ended(subject.reason()))
+        .states(
+            LineId.Kind.DECISION.of(
+                subject.isPhrase() ? "function" : "data", subject.names().get(0)),
+            Quoted.FROM_RECORD);
   }
 }

@@ -1,0 +1,110 @@
+package godmode.templates.page;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.assembly.design.DesignRecordKey;
+import godmode.core.assembly.design.FunctionPromise;
+import godmode.core.facts.vocabulary.Grouping;
+import godmode.core.judgment.requirement.Requirement;
+import godmode.core.judgment.risk.Risk;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The candidates for the opening of the page: what does lasting harm, the worst first. */
+final class Lead {
+  private final PageContext context;
+
+  Lead(PageContext context) {
+    this.context = context;
+  }
+
+  Stream<Statement> lines() {
+    Stream<Statement> candidates =
+        Stream.of(
+                context.gaps().stream().map(this::unmet),
+                cells(Outcome.LOSES_WORK, " can lose work"),
+                cells(Outcome.WRONG_ANSWER, " can give a wrong or empty answer"),
+                context.risks().stream()
+                    .filter(Lead::isLasting)
+                    .sorted(FixList.BROKEN_FIRST)
+                    .map(this::risk))
+            .flatMap(it -> it);
+    return Grouping.by(candidates, Statement::id).map(it -> it.get(0));
+  }
+
+  /** What an unmet requirement means for users, as a clause. */
+  static String harm(Requirement gap) {
+    return gap.label()
+        + switch (gap.kind()) {
+          case FUNCTION_LOSS -> " can lose work";
+          case FUNCTION_REPEAT -> " can take effect twice";
+          default -> (gap.certain() ? " does not " : " may not ") + gap.need();
+        };
+  }
+
+  private Statement unmet(Requirement gap) {
+    return context
+        .sentence(gap.evidence(), gap.subject())
+        .marking(context.components())
+        .bold(harm(gap))
+        .prose(" (requirement " + gap.status().word() + "). " + gap.have())
+        .states(context.id(gap), gap);
+  }
+
+  private Stream<Statement> cells(Outcome outcome, String harm) {
+    Stream<Cell> cells =
+        context.grid().components().stream()
+            .flatMap(it -> context.grid().row(it).stream())
+            .filter(
+                it -> it.says(outcome) && !(outcome == Outcome.LOSES_WORK && isLossDecided(it)));
+    return Grouping.by(cells, Cell::component)
+        .map(
+            row -> {
+              Cell first = row.get(0);
+              return context
+                  .sentence(first.evidence(), first.component())
+                  .marking(List.of(first.component()))
+                  .bold(
+                      context.functionsOf(row) + harm + " while " + first.component() + " is down")
+                  .text(
+                      row.stream().anyMatch(it -> it.author() == Cell.Author.AGENT)
+                          ? ", according to a coding agent"
+                          : "")
+                  .text(
+                      row.size() > 1 || first.note().isEmpty()
+                          ? "."
+                          : ": " + Sentence.ended(first.note()))
+                  .states(LineId.Kind.OUTAGE.of(first.component()), row.toArray(Cell[]::new));
+            });
+  }
+
+  /** Whether people accept the loss, or an unmet requirement already tells of it. */
+  private boolean isLossDecided(Cell cell) {
+    return context
+            .review()
+            .declared()
+            .text(DesignRecordKey.of(FunctionPromise.MAY_LOSE, cell.function()))
+            .equals(Optional.of("true"))
+        || context.gaps().stream()
+            .anyMatch(
+                it ->
+                    it.kind() == Requirement.Kind.FUNCTION_LOSS
+                        && it.subject().equals(cell.function()));
+  }
+
+  /** An outage ends. Damage to data does not, and neither does a defect that needs no fault. */
+  private static boolean isLasting(Risk risk) {
+    return risk.trigger() == Risk.Trigger.NONE
+        || risk.damage().compareTo(Risk.Damage.FULL_OUTAGE) < 0;
+  }
+
+  private Statement risk(Risk risk) {
+    return context
+        .sentence(risk.evidence(), risk.component())
+        .marking(risk.components())
+        .bold(context.capitalized(risk.text().headline()))
+        .text(".")
+        .states(LineId.Kind.RISK.of(risk.id()), risk);
+  }
+}

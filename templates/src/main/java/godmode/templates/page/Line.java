@@ -1,0 +1,28 @@
+package godmode.templates.page;
+
+import godmode.core.facts.fact.Conclusion;
+import godmode.core.facts.fact.SourceLocation;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A sentence of the page, a row of a table or an arrow of the diagram. */
+public sealed interface Line permits Statement, Question {
+  LineId id();
+
+  /** What it states, all of which is established. */
+  List<? extends Conclusion> conclusions();
+
+  /** The evidence, the most telling first. */
+  List<SourceLocation> places();
+
+  /** The cells of a row. Any other line has one. */
+  List<Text> cells();
+
+  default String markdown() {
+    return cells().stream().map(Text::markdown).collect(Collectors.joining(" | "));
+  }
+
+  default String plain() {
+    return cells().stream().map(Text::plain).collect(Collectors.joining(" | "));
+  }
+}

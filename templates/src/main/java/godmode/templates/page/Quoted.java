@@ -1,0 +1,15 @@
+package godmode.templates.page;
+
+import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.fact.Conclusion;
+
+/** What the page only repeats from its inputs, without any analysis. */
+enum Quoted implements Conclusion {
+  FROM_FILES,
+  FROM_RECORD;
+
+  @Override
+  public Certainty certainty() {
+    return this == FROM_FILES ? Certainty.WRITTEN : Certainty.ANSWERED;
+  }
+}

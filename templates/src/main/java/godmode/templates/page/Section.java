@@ -1,0 +1,106 @@
+package godmode.templates.page;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.facts.fact.Ground;
+import godmode.core.facts.vocabulary.Grouping;
+import godmode.core.facts.vocabulary.SharedPhrases;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A part of the page.
+ *
+ * @param heads the heads of all columns; empty unless the lines are the rows of a table
+ */
+public record Section(Kind kind, List<String> heads, List<Line> lines) {
+  public Section {
+    heads = List.copyOf(heads);
+    lines = List.copyOf(lines);
+  }
+
+  /** The parts in the order of the page. */
+  public enum Kind {
+    LEAD("Lasting harm", 2),
+    SCOPE("Scope"),
+    DIAGRAM("Diagram"),
+    OUTAGES("What fails and what still works"),
+    PAIRS("Facts that are kept twice (CAP and PACELC)"),
+    FIXES("Fix, in this order", 5),
+    DECISIONS("Required and accepted"),
+    QUESTIONS("Open questions", 3),
+    CLOSING("Closing note");
+
+    private final String title;
+    private final int linesMax;
+
+    Kind(String title) {
+      this(title, Integer.MAX_VALUE);
+    }
+
+    Kind(String title, int linesMax) {
+      this.title = title;
+      this.linesMax = linesMax;
+    }
+
+    public String title() {
+      return title;
+    }
+
+    Section of(Stream<? extends Line> lines) {
+      return table(List.of(), lines);
+    }
+
+    /** A line with only one cell is a sentence below the table. */
+    Section table(List<String> heads, Stream<? extends Line> lines) {
+      return new Section(this, heads, List.copyOf(lines.toList()));
+    }
+  }
+
+  Section with(Stream<? extends Line> otherLines) {
+    return kind.table(heads, otherLines);
+  }
+
+  /** Keeps the first lines, and every fix that people wrote or that their answers call for. */
+  Section shortened() {
+    return with(
+        Stream.concat(
+            lines.stream().limit(kind.linesMax),
+            lines.stream().skip(kind.linesMax).filter(it -> kind == Kind.FIXES && isAnswered(it))));
+  }
+
+  private static boolean isAnswered(Line line) {
+    return line.conclusions().stream().anyMatch(it -> it.certainty().ground() == Ground.ANSWERED);
+  }
+
+  /** The rows in Markdown. Outages with the same effects share one. */
+  public List<String> rows() {
+    return Grouping.by(
+            lines.stream().filter(it -> it.cells().size() > 1),
+            it -> kind == Kind.OUTAGES ? afterFirstCell(it) : it.markdown())
+        .map(
+            alike ->
+                SharedPhrases.joined(
+                        alike.stream().map(it -> it.cells().get(0).markdown()).toList(), " or ")
+                    + afterFirstCell(alike.get(0)))
+        .toList();
+  }
+
+  private static String afterFirstCell(Line row) {
+    return row.cells().stream()
+        .skip(1)
+        .map(it -> " | " + it.markdown())
+        .collect(Collectors.joining());
+  }
+
+  /** The other lines in Markdown. */
+  public List<String> sentences() {
+    return lines.stream().filter(it -> it.cells().size() == 1).map(Line::markdown).toList();
+  }
+
+  public boolean hasAnswersOfAgent() {
+    return lines.stream()
+        .flatMap(it -> it.conclusions().stream())
+        .anyMatch(it -> it instanceof Cell cell && cell.author() == Cell.Author.AGENT);
+  }
+}
