@@ -74,7 +74,7 @@ public final class DesignRecordSchema {
       new Entries(Pattern.compile(".+"), "isolate the leader, stop one zone");
 
   private static final FileSchema SHAPE =
-      new FileSchema(
+      AgentFields.addedTo(
           List.of(
               required("schema", new Version(VERSION), "version of this format"),
               row("system.name", TEXT, "what the system is called"),
