@@ -21,6 +21,7 @@ import godmode.engine.session.SessionRequest;
 import godmode.interview.AllowedAnswers;
 import godmode.interview.QuestionField;
 import godmode.templates.SectionView;
+import godmode.templates.text.CapEnding;
 import godmode.templates.text.InterviewOpeningLine;
 import godmode.templates.text.OpenDecisionsText;
 import java.io.IOException;
@@ -287,10 +288,21 @@ class DistributedCommand implements Callable<Integer> {
           ClosingMessages.next(
               review, request(session, sections, writtenPaths), fileOptions.isDryRun()));
     }
+    ReportRequest closing = request(session, sections, writtenPaths);
+    if (outputs.isTextOnly()
+        && closing.isCapOnly()
+        && (!writtenPaths.isEmpty() || !interviewOpening.isEmpty())) {
+      out.println();
+      out.print(
+          CapEnding.of(
+              review,
+              closing.after(interviewOpening).withExit(outcome.reason()),
+              outcome.needed()));
+    }
     // Fixes are offered only after an interview that wrote its files.
     if (!interviewOpening.isEmpty() && fileOptions.mayWrite() && !writtenPaths.isEmpty()) {
       out.flush();
-      FixPrompts.offer(session, context, request(session, sections, writtenPaths), out);
+      FixPrompts.offer(session, context, closing, out);
     }
     return outcome.code().value();
   }

@@ -129,16 +129,21 @@ final class ScreenAnswers {
     if (text.isEmpty()) {
       return takeEmpty(field);
     }
+    // A prompt that prefills its line returns the proposal on Enter, as if it had been typed.
+    return take(field, text, /* isTyped= */ !prompt.marks());
+  }
+
+  private boolean take(QuestionField field, String text, boolean isTyped) {
     Optional<String> chosenValue = chosen(field, text);
     if (chosenValue.isEmpty()) {
       // The number of "not sure" was typed, which has already stored the safe value.
       return has(field);
     }
     Optional<String> completeValue = withMaximumAge(field, chosenValue.get());
-    return completeValue.isPresent() && takeIfValid(field, completeValue.get());
+    return completeValue.isPresent() && takeIfValid(field, completeValue.get(), isTyped);
   }
 
-  private boolean takeIfValid(QuestionField field, String value) {
+  private boolean takeIfValid(QuestionField field, String value, boolean isTyped) {
     Optional<String> problem = progress.check().problem(field.path(), value);
     if (problem.isPresent()) {
       remark(problem.get());
@@ -152,7 +157,8 @@ final class ScreenAnswers {
       return false;
     }
     refusedTextsByPath.remove(field.path());
-    boolean isProposed = field.proposal().filter(it -> it.value().equals(value)).isPresent();
+    boolean isProposed =
+        !isTyped && field.proposal().filter(it -> it.value().equals(value)).isPresent();
     take(
         field,
         new FieldValue(
@@ -190,7 +196,7 @@ final class ScreenAnswers {
       return true;
     }
     if (asked(field).proposal().isPresent()) {
-      return take(field, asked(field).proposal().orElseThrow().value());
+      return take(field, asked(field).proposal().orElseThrow().value(), /* isTyped= */ false);
     }
     if (field.role() == Role.OPTIONAL) {
       answersByPath.remove(field.path());

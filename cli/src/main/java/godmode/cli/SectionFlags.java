@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 final class SectionFlags {
   @Option(
       names = "--cap",
-      description = "Decide CAP, PACELC and the consistency of each operation.")
+      description = "Write one page on what failures do, and check it against your needs.")
   private boolean cap;
 
   @Option(

@@ -69,9 +69,7 @@ final class SingleChoiceScreen {
           return Optional.empty();
         }
         Optional<Reply> reply =
-            index < 0
-                ? correctOrRefuse(input.text())
-                : take(options.get(index), index == proposedIndex);
+            index < 0 ? correctOrRefuse(input.text()) : take(options.get(index));
         if (reply.isPresent()) {
           return reply;
         }
@@ -133,7 +131,7 @@ final class SingleChoiceScreen {
   }
 
   /** Empty if the option contradicts other answers, or the person goes back to the options. */
-  private Optional<Reply> take(AnswerConsequences.Option option, boolean isProposed) {
+  private Optional<Reply> take(AnswerConsequences.Option option) {
     Optional<String> problem = progress.check().problem(option.values());
     if (problem.isPresent()) {
       return refuse(problem.get());
@@ -166,15 +164,14 @@ final class SingleChoiceScreen {
       }
       refuse(problem.get());
     }
-    // The answers hold at most the reason so far; giving one makes it more than a mere
-    // confirmation.
-    Reply.Provenance provenance =
-        isProposed && answers.isEmpty() ? Reply.Provenance.CONFIRMED : Reply.Provenance.ANSWERED;
+
     option
         .values()
         .forEach(
             (field, value) ->
-                answers.put(field, new Reply.FieldValue(value, provenance, /* because= */ "")));
+                answers.put(
+                    field,
+                    new Reply.FieldValue(value, option.provenance(field), /* because= */ "")));
     return Optional.of(new Reply.Answered(answers));
   }
 

@@ -289,7 +289,7 @@ class FunctionInterviewRunTest {
     assertThat(ran.out().replace("\n  ", " "))
         .contains(
             "Consistency: no level is required",
-            "require less in the design record: 1 requirement is not met.\n",
+            "Requirements: 1 not met",
             "Exit code 1: 1 requirement is not met.")
         .doesNotContain("--cap --no-input");
   }

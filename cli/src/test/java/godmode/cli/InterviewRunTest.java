@@ -182,7 +182,7 @@ class InterviewRunTest {
     assertThat(ran.everything().substring(0, ran.everything().indexOf("Is this right?")).lines())
         .hasSizeLessThan(12);
     assertThat(ran.out())
-        .containsSubsequence("Requirements", "DISTRIBUTED SYSTEM")
+        .containsSubsequence("You stated no requirement", "DISTRIBUTED SYSTEM")
         .doesNotContain("Connections")
         .doesNotContain("in all: ")
         .containsOnlyOnce("\nVerdict: ")

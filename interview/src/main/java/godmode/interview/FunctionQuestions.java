@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -154,10 +155,11 @@ public final class FunctionQuestions {
     String caveat = preventingLossNeedsRepeats ? ", but may run twice" : "";
     return List.of(
         new Option(
-            AnswerConsequences.KEEP,
-            "keep it as it is",
-            terms(currentPromise),
-            currentPromise.values(name)),
+                AnswerConsequences.KEEP,
+                "keep it as it is; this states no requirement",
+                terms(currentPromise),
+                currentPromise.values(name))
+            .noting(path -> true),
         option(
             "durable",
             "must lose nothing" + caveat,
@@ -165,12 +167,15 @@ public final class FunctionQuestions {
                 currentPromise.onFailure(),
                 currentPromise.unreachable(),
                 never,
-                mayRepeatWithoutLoss)),
+                mayRepeatWithoutLoss),
+            FunctionPromise.MAY_LOSE),
         option(
             "once",
             "must lose nothing, and nothing may run twice",
             new FunctionPromise(
-                currentPromise.onFailure(), currentPromise.unreachable(), never, never)),
+                currentPromise.onFailure(), currentPromise.unreachable(), never, never),
+            FunctionPromise.MAY_LOSE,
+            FunctionPromise.MAY_REPEAT),
         option(
             "available",
             "must keep working when one instance fails",
@@ -178,7 +183,8 @@ public final class FunctionQuestions {
                 Optional.of(OnFailure.KEEPS_WORKING),
                 currentPromise.unreachable(),
                 currentPromise.mayLose(),
-                currentPromise.mayRepeat())),
+                currentPromise.mayRepeat()),
+            FunctionPromise.ON_FAILURE),
         option(
             "catch-up",
             "must accept work while cut off, and lose none" + caveat,
@@ -186,13 +192,20 @@ public final class FunctionQuestions {
                 currentPromise.onFailure(),
                 Optional.of(WhenUnreachable.CONTINUE),
                 never,
-                mayRepeatWithoutLoss)));
+                mayRepeatWithoutLoss),
+            FunctionPromise.UNREACHABLE,
+            FunctionPromise.MAY_LOSE));
   }
 
-  private Option option(String optionName, String label, FunctionPromise promise) {
-    String terms =
-        promise.equals(currentPromise) ? "the same as keep: it does that today" : terms(promise);
-    return new Option(optionName, label, terms, promise.values(name));
+  /** An option states the fields that its label names, and what it changes. The rest are notes. */
+  private Option option(
+      String optionName, String label, FunctionPromise promise, String... namedFields) {
+    String terms = promise.equals(currentPromise) ? "it does that today" : terms(promise);
+    List<String> named = Stream.of(namedFields).map(it -> DesignRecordKey.of(it, name)).toList();
+    Map<String, String> values = promise.values(name);
+    Map<String, String> today = currentPromise.values(name);
+    return new Option(optionName, label, terms, values)
+        .noting(path -> !named.contains(path) && Objects.equals(values.get(path), today.get(path)));
   }
 
   private static String terms(FunctionPromise promise) {

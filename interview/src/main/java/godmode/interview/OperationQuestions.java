@@ -1,6 +1,7 @@
 package godmode.interview;
 
 import godmode.core.assembly.design.BusinessOperation;
+import godmode.core.assembly.design.DecisionOrigin;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.requirement.ConsistencyRequirement;
@@ -77,6 +78,13 @@ final class OperationQuestions {
         context
             .context()
             .text("data", operation.dataClass(), "reads")
+            // Reads that Enter noted are no reason to require a level.
+            .filter(
+                unused ->
+                    DecisionOrigin.of(
+                            context.review().declared(),
+                            DesignRecordKey.of("data.*.reads", operation.dataClass()))
+                        != DecisionOrigin.PROPOSAL)
             .map(
                 reads ->
                     new Proposal(
@@ -85,22 +93,9 @@ final class OperationQuestions {
     return context
         .field(path(operation, ".consistency"), name, "Which consistency does " + name + " need?")
         .of(AnswerChoices.CONSISTENCY)
-        .propose(proposalFromData.orElseGet(() -> weakest(context)))
+        .propose(proposalFromData.orElse(new Proposal("eventual", "it requires nothing")))
         .safe(proposalFromData.map(Proposal::value).orElse("linearizable"))
         .make();
-  }
-
-  /** For an operation whose data is not known: it can rely only on what all data provides. */
-  private static Proposal weakest(QuestionContext context) {
-    boolean allowsStaleReads =
-        context.context().classes().stream()
-            // Stale reads of a cache say nothing about the data behind it.
-            .filter(data -> !context.risk(data).isCache())
-            .flatMap(data -> context.context().text("data", data, "reads").stream())
-            .anyMatch(reads -> !reads.equals("latest"));
-    return allowsStaleReads
-        ? new Proposal("eventual", "some data may be read stale")
-        : new Proposal("linearizable", "no data may be read stale");
   }
 
   /** Nothing is proposed: only a person knows whether the code handles duplicates. */

@@ -129,7 +129,11 @@ final class StoreQuestions {
     boolean mayServe = isReplicated && isPossible("serve");
     boolean servesToday = today.serves() && mayServe;
     List<Option> options = new ArrayList<>();
-    options.add(option(AnswerConsequences.KEEP, "keep it as it is", kept(today, servesToday)));
+    options.add(
+        option(
+            AnswerConsequences.KEEP,
+            "keep it as it is; this states no requirement",
+            kept(today, servesToday)));
     if (FIELDS.stream().anyMatch(field -> !context.isMissing(path(field)))) {
       return options;
     }
@@ -196,10 +200,16 @@ final class StoreQuestions {
     Map<String, String> values = new LinkedHashMap<>();
     missingValues.forEach((field, value) -> values.put(path(field), value));
     return new Option(
-        name,
-        label,
-        missingValues.isEmpty() ? "records nothing" : ServiceLevel.terms(missingValues),
-        values);
+            name,
+            label,
+            missingValues.isEmpty() ? "records nothing" : ServiceLevel.terms(missingValues),
+            values)
+        .noting(
+            it ->
+                name.equals(AnswerConsequences.KEEP)
+                    // No label speaks of reads, or of refusing work in a partition.
+                    || it.equals(path("reads"))
+                    || (it.equals(path("partition")) && !level.serves()));
   }
 
   /** Whether the stores can do that in a partition, whatever is decided about their reads. */

@@ -2,6 +2,7 @@ package godmode.templates;
 
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.design.DecisionOrigin;
+import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.SharedPhrases;
@@ -40,6 +41,11 @@ public record RequirementRow(
   private record Key(
       Requirement.Status status, String need, DecisionOrigin source, String have, String change) {}
 
+  /** Whether somebody asked for it. A proposal that Enter took is checked, but is nobody's need. */
+  public boolean isStated() {
+    return source != DecisionOrigin.PROPOSAL;
+  }
+
   /** The rows of a review, the worst first. */
   public static List<RequirementRow> of(Review review) {
     Map<Key, List<Requirement>> requirementsByKey = new LinkedHashMap<>();
@@ -48,7 +54,7 @@ public record RequirementRow(
           new Key(
               requirement.status(),
               requirement.need(),
-              DecisionOrigin.of(review.declared(), requirement.path()),
+              source(requirement, review.declared()),
               // A review has one design for each environment.
               have(requirement, review.designs().size() > 1),
               change(requirement));
@@ -59,6 +65,17 @@ public record RequirementRow(
         .toList();
   }
 
+  /** Whoever names the failure to survive states a need, even if Enter supplied the count. */
+  private static DecisionOrigin source(Requirement requirement, DeclaredValues declared) {
+    DecisionOrigin origin = DecisionOrigin.of(declared, requirement.path());
+    String domain = "survives.domain";
+    return origin == DecisionOrigin.PROPOSAL
+            && requirement.kind() == Requirement.Kind.FAULT_TOLERANCE
+            && declared.has(domain)
+        ? DecisionOrigin.of(declared, domain)
+        : origin;
+  }
+
   private static RequirementRow row(Key key, List<Requirement> requirements) {
     List<String> subjects = requirements.stream().map(Requirement::subject).distinct().toList();
     boolean hasSeveralSubjects = subjects.size() > 1;
@@ -67,7 +84,9 @@ public record RequirementRow(
         subjects,
         SharedPhrases.some(
                 requirements.stream().map(Requirement::label).distinct().toList(), NAMES_SHOWN)
-            + (hasSeveralSubjects ? " must each " : " must ")
+            + (key.source() == DecisionOrigin.PROPOSAL
+                ? (hasSeveralSubjects ? " are each expected to " : " is expected to ")
+                : (hasSeveralSubjects ? " must each " : " must "))
             + key.need(),
         key.source(),
         key.have(),

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -366,6 +367,7 @@ public final class Interview {
       Map<String, String> recordValues = new LinkedHashMap<>();
       Map<String, Note> notes = new LinkedHashMap<>();
       RepliesToRecordValues.expand(question, path, value, recordValues, notes);
+      keepEarlierNotes(recordValues, notes);
       session.answers().remember(recordValues, notes);
       onAnswer.run();
     }
@@ -380,6 +382,9 @@ public final class Interview {
     Map<String, Note> notes = new LinkedHashMap<>();
     valuesByPath.forEach(
         (path, value) -> RepliesToRecordValues.expand(question, path, value, recordValues, notes));
+    if (question.consequences().options().isEmpty()) {
+      keepEarlierNotes(recordValues, notes);
+    }
     withdraw(question, recordValues.keySet());
     // Accepting a recommendation records nothing, so the question has to be closed explicitly.
     if (recordValues.isEmpty()) {
@@ -410,6 +415,18 @@ public final class Interview {
       answers.tell(newRecommendations);
     }
     reopenContradictions();
+  }
+
+  /** Enter on an earlier answer must not turn a stated need into an accepted proposal. */
+  private void keepEarlierNotes(Map<String, String> values, Map<String, Note> notes) {
+    notes
+        .entrySet()
+        .removeIf(
+            note ->
+                note.getValue().from().equals(Reply.Provenance.CONFIRMED.word())
+                    && Objects.equals(
+                        values.get(note.getKey()),
+                        session.answers().answered().get(note.getKey())));
   }
 
   /** A new option replaces the one chosen before, including the values that only that one set. */

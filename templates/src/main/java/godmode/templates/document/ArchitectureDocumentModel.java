@@ -77,7 +77,10 @@ public record ArchitectureDocumentModel(
         pictures.get(0),
         pictures.subList(1, pictures.size()),
         SystemTables.components(deploymentReview, pathToRoot),
-        requirements.stream().map(row -> RequirementLine.of(row, risks, pathToRoot)).toList(),
+        requirements.stream()
+            .filter(row -> row.isStated() || row.first().status().isGap())
+            .map(row -> RequirementLine.of(row, risks, pathToRoot))
+            .toList(),
         risks.stream().map(risk -> RankedRisk.of(risk, pathToRoot)).toList(),
         inputs.concerns(
             deploymentReview,

@@ -77,6 +77,11 @@ public record Decision(
     return status != Status.PROPOSED;
   }
 
+  /** Whether people made it and said why, which a page of its own needs. */
+  boolean isReasoned() {
+    return status == Status.ACCEPTED && !because.isBlank();
+  }
+
   /** Whether it is only a proposal that nobody changed. */
   boolean isUntouched() {
     return status == Status.DEFAULTED;

@@ -86,10 +86,9 @@ public final class Documents {
   private void addDecisionRecords() {
     for (DecisionRecords.Page page : DecisionRecords.of(review, request.folder())) {
       Optional<String> text = existingText.apply(page.path());
-      // A mere recommendation gets no new record, but an existing record is kept up to date.
+      // An existing page may hold notes, so it is kept up to date even without a reason.
       if (text.isPresent()
-          // isMade: people took the decision, as opposed to this program recommending it.
-          || (request.wants(OptionalDocument.DECISIONS) && page.decision().isMade())) {
+          || (request.wants(OptionalDocument.DECISIONS) && page.decision().isReasoned())) {
         documents.add(page.render(text));
       }
     }

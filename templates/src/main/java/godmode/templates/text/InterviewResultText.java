@@ -12,16 +12,29 @@ import java.util.List;
  * What the terminal shows after an interview: requirements, risks, the summary, and what is left.
  */
 final class InterviewResultText {
+  private static final int REQUIREMENTS_SHOWN = 4;
+
   private InterviewResultText() {}
 
   static void print(Review review, ReportRequest request, WrappingTextBuilder text) {
+    if (request.isCapOnly()) {
+      // CapEnding follows, after the written files.
+      text.blank().append(SessionSummary.of(review, request)).blank();
+      return;
+    }
     List<RequirementRow> rows = RequirementRow.of(review);
-    RequirementText.brief(rows, text.blank());
+    RequirementText.brief(rows, REQUIREMENTS_SHOWN, text.blank());
     RisksText.brief(ReportedRisks.of(review, request, () -> ShownSystem.ofInterview(review)), text);
     text.append(SessionSummary.of(review, request)).blank();
     RemainingText.print(review, request, text);
+    exitCode(rows, request, text);
+  }
+
+  /** Says why the run fails, if it does. */
+  static void exitCode(List<RequirementRow> rows, ReportRequest request, WrappingTextBuilder text) {
     long brokenCount =
         rows.stream()
+            .filter(RequirementRow::isStated)
             .filter(row -> row.first().status() == Requirement.Status.BROKEN)
             .mapToLong(row -> row.subjects().size())
             .sum();

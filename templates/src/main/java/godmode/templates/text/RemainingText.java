@@ -79,12 +79,16 @@ final class RemainingText {
   private static String counts(List<RequirementRow> rows, Predicate<Requirement.Status> isCounted) {
     List<String> clauses = new ArrayList<>();
     for (Requirement.Status status : Requirement.Status.values()) {
-      int count = RequirementText.count(rows, status::equals);
-      if (count > 0 && isCounted.test(status)) {
-        clauses.add(
-            ValueFormat.count(count, "requirement")
-                + (count == 1 ? " is " : " are ")
-                + status.word());
+      for (boolean isStated : List.of(true, false)) {
+        int count =
+            RequirementText.count(
+                rows.stream().filter(it -> it.isStated() == isStated).toList(), status::equals);
+        if (count > 0 && isCounted.test(status)) {
+          clauses.add(
+              ValueFormat.count(count, isStated ? "requirement" : "accepted proposal")
+                  + (count == 1 ? " is " : " are ")
+                  + status.word());
+        }
       }
     }
     return String.join(", and ", clauses);

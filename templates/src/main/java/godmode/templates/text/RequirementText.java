@@ -1,6 +1,5 @@
 package godmode.templates.text;
 
-import godmode.core.analysis.remedy.Fix;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.requirement.ReviewedStore;
@@ -17,17 +16,25 @@ import java.util.stream.Stream;
 /** Need, have and change for each requirement, at a terminal. */
 final class RequirementText {
   private static final int TEXT_COLUMN = 14;
-  private static final int UNMET_SHOWN = 3;
+
   private static final int DETAIL_COLUMN = TEXT_COLUMN + 8;
 
   private RequirementText() {}
 
   /** Prints nothing if the design record has no requirements. */
   static void print(List<RequirementRow> rows, WrappingTextBuilder text) {
+    print("Requirements", rows.stream().filter(RequirementRow::isStated).toList(), text);
+    print(
+        "Accepted proposals, which are checked although nobody required them",
+        rows.stream().filter(it -> !it.isStated()).toList(),
+        text);
+  }
+
+  private static void print(String heading, List<RequirementRow> rows, WrappingTextBuilder text) {
     if (rows.isEmpty()) {
       return;
     }
-    text.heading("Requirements");
+    text.heading(heading);
     for (RequirementRow row : rows) {
       // A row merges requirements that differ only in their subject, so the first stands for all.
       Requirement.Status status = row.first().status();
@@ -47,42 +54,40 @@ final class RequirementText {
     text.blank();
   }
 
-  /** Whether they are met; of the others, the worst with their first step. */
-  static void brief(List<RequirementRow> rows, WrappingTextBuilder text) {
-    int totalCount = count(rows, status -> true);
-    int metCount = count(rows, Requirement.Status.MET::equals);
-    if (totalCount == metCount) {
-      text.heading(
-              switch (totalCount) {
-                case 0 -> "The design record has no requirement that files could miss.";
-                case 1 -> "The requirement is met.";
-                case 2 -> "Both requirements are met.";
-                default -> "All " + totalCount + " requirements are met.";
-              })
-          .blank();
-      return;
-    }
-    text.heading(
-        Stream.of(Requirement.Status.values())
-            .filter(status -> count(rows, status::equals) > 0)
-            .map(status -> count(rows, status::equals) + " " + status.word())
-            .collect(Collectors.joining(", ", "Requirements: ", "")));
-    List<RequirementRow> unmet =
-        rows.stream().filter(it -> it.first().status() != Requirement.Status.MET).toList();
-    for (RequirementRow row : unmet.subList(0, Math.min(UNMET_SHOWN, unmet.size()))) {
+  /** Counts the stated requirements, and lists the worst, among them proposals that do not hold. */
+  static void brief(List<RequirementRow> rows, int rowsMax, WrappingTextBuilder text) {
+    text.heading(tally(rows.stream().filter(RequirementRow::isStated).toList()));
+    List<RequirementRow> listed =
+        rows.stream().filter(it -> it.isStated() || it.first().status().isGap()).toList();
+    for (RequirementRow row : listed.subList(0, Math.min(rowsMax, listed.size()))) {
       Requirement.Status status = row.first().status();
       text.item(
           paint(status, text),
           "  " + status.word(),
           TEXT_COLUMN,
           WrappingTextBuilder.Paint.NONE,
-          row.need());
-      text.paragraph(TEXT_COLUMN, row.first().change().map(Fix::firstSentence).orElse(row.have()));
+          row.need() + (row.isStated() ? "" : " [" + row.source().words() + "]"));
     }
-    if (unmet.size() > UNMET_SHOWN) {
+    if (listed.size() > rowsMax) {
       text.paragraph(text.ink()::faint, 2, "'godmode distributed --cap --no-input' lists all.");
     }
     text.blank();
+  }
+
+  private static String tally(List<RequirementRow> rows) {
+    int total = count(rows, status -> true);
+    if (total > count(rows, Requirement.Status.MET::equals)) {
+      return Stream.of(Requirement.Status.values())
+          .filter(status -> count(rows, status::equals) > 0)
+          .map(status -> count(rows, status::equals) + " " + status.word())
+          .collect(Collectors.joining(", ", "Requirements: ", ""));
+    }
+    return switch (total) {
+      case 0 -> "You stated no requirement that the files could miss.";
+      case 1 -> "The requirement is met.";
+      case 2 -> "Both requirements are met.";
+      default -> "All " + total + " requirements are met.";
+    };
   }
 
   /** Counts the requirements with a matching status; a row holds one for each of its subjects. */

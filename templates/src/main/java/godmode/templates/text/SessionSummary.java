@@ -35,6 +35,8 @@ public final class SessionSummary {
           Map.entry("sharding", "sharding\\.strategy"),
           Map.entry("conflict resolution", "data\\..*\\.conflicts\\.strategy"));
 
+  private static final String NO_LEVEL = "no level is required";
+
   private SessionSummary() {}
 
   /** The block. */
@@ -59,7 +61,7 @@ public final class SessionSummary {
             // If the decisions contradict each other, the summary says that instead of naming a
             // level.
             .filter(unused -> !headline.consistency().equals(ReviewHeadline.CONTRADICTION))
-            .map(ConsistencyRequirement::phrase)
+            .map(it -> phrase(it, review))
             .orElseGet(() -> withoutLevel(headline, review));
     field(text, "Consistency: " + level + operations);
     line(text, "Consensus", headline.consensus(), "Quorum", headline.quorum());
@@ -90,6 +92,26 @@ public final class SessionSummary {
     return text.toString();
   }
 
+  /** A level that only Enter recorded describes the stores, and is not called a need. */
+  private static String phrase(ConsistencyRequirement level, Review review) {
+    if (isLevelStated(review.declared())) {
+      return level.phrase();
+    }
+    return switch (level.status()) {
+      case MET -> level.phrase() + " today; " + NO_LEVEL;
+      case BROKEN, AT_RISK -> level.needed() + " expected, eventual provided";
+      case UNKNOWN, NOT_CHECKED -> NO_LEVEL;
+    };
+  }
+
+  private static boolean isLevelStated(DeclaredValues declared) {
+    return declared.all().keySet().stream()
+        .anyMatch(
+            path ->
+                path.matches(CONSISTENCY_PATHS)
+                    && DecisionOrigin.of(declared, path) != DecisionOrigin.PROPOSAL);
+  }
+
   /** A line of the block, whose continuation is indented. */
   private static void field(WrappingTextBuilder output, String text) {
     String[] words = text.split(" ", 2);
@@ -103,9 +125,7 @@ public final class SessionSummary {
    */
   private static String withoutLevel(ReviewHeadline headline, Review review) {
     boolean isOpen = review.open().stream().anyMatch(it -> it.path().matches(CONSISTENCY_PATHS));
-    return isOpen || hasValue(headline.consistency())
-        ? headline.consistency()
-        : "no level is required";
+    return isOpen || hasValue(headline.consistency()) ? headline.consistency() : NO_LEVEL;
   }
 
   /** The fields of the summary that rest on a proposal which was accepted as it was. */
@@ -167,10 +187,12 @@ public final class SessionSummary {
               .map(path -> path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : path)
               .distinct()
               .toList();
-      text.blank().paragraph(0, "Next:");
+      text.blank().paragraph(0, request.isCapOnly() ? "To commit them:" : "Next:");
       text.line("  git add " + String.join(" ", outermost(folders)));
       text.line("  git commit -m " + quoted(commitMessage(review)));
-      text.line("  godmode check");
+      if (!request.isCapOnly()) {
+        text.line("  godmode check");
+      }
     }
     return text.toString();
   }
@@ -245,9 +267,12 @@ public final class SessionSummary {
     ReviewHeadline headline = ReviewHeadline.of(review);
     String decided =
         Stream.of(
-                // A level is named only if the system meets it.
+                // A level is named only if somebody stated it and the system meets it.
                 ConsistencyRequirement.of(review)
-                        .filter(it -> it.status() == Requirement.Status.MET)
+                        .filter(
+                            it ->
+                                it.status() == Requirement.Status.MET
+                                    && isLevelStated(review.declared()))
                         .isPresent()
                     ? headline.consistency()
                     : ReviewHeadline.NONE,

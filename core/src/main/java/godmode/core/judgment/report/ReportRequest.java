@@ -178,6 +178,11 @@ public record ReportRequest(
     return parts.equals(List.of(ReviewSection.TOPOLOGY));
   }
 
+  /** Whether the CAP analysis was asked for and nothing else. */
+  public boolean isCapOnly() {
+    return parts.equals(List.of(ReviewSection.CAP));
+  }
+
   /** Whether the failure analysis was asked for and nothing else. */
   public boolean isFailuresOnly() {
     return parts.equals(List.of(ReviewSection.FAILURES));
