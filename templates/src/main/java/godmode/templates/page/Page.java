@@ -19,25 +19,30 @@ public record Page(String system, List<Section> sections, String mermaid) {
    */
   public static Page of(Review review, String pathToRoot) {
     PageContext context = new PageContext(review, pathToRoot);
-    Arrows arrows = new Arrows(context);
-    List<Section> sections =
-        Stream.of(
-                Kind.LEAD.of(new Lead(context).lines()),
-                Kind.SCOPE.of(
-                    Stream.concat(
-                        new Scope(context).subject().stream(), new Omissions(context).lines())),
-                Kind.DIAGRAM.of(arrows.lines()),
-                context.functions().isEmpty()
-                    ? new StoreTable(context).section()
-                    : new OutageTable(context).section(),
-                Kind.PAIRS.of(Stream.empty()),
-                Kind.FIXES.of(new FixList(context).lines()),
-                new Decisions(context).section(),
-                Kind.QUESTIONS.of(new OpenQuestions(context).lines()),
-                Kind.CLOSING.of(Stream.empty()))
-            .map(Section::shortened)
-            .toList();
-    return new Page(review.system(), sections, arrows.mermaid(section(sections, Kind.DIAGRAM)));
+    PageEdits edits = edits(context);
+    List<Section> sections = edits.reworded().stream().map(edits::printed).toList();
+    return new Page(
+        review.system(), sections, new Arrows(context).mermaid(section(sections, Kind.DIAGRAM)));
+  }
+
+  /** All lines that the analysis offers, with what people made of them. */
+  static PageEdits edits(PageContext context) {
+    return new PageEdits(
+        context.review().declared(),
+        List.of(
+            Kind.LEAD.of(new Lead(context).lines()),
+            Kind.SCOPE.of(
+                Stream.concat(
+                    new Scope(context).subject().stream(), new Omissions(context).lines())),
+            Kind.DIAGRAM.of(new Arrows(context).lines()),
+            context.functions().isEmpty()
+                ? new StoreTable(context).section()
+                : new OutageTable(context).section(),
+            Kind.PAIRS.of(Stream.empty()),
+            Kind.FIXES.of(new FixList(context).lines()),
+            new Decisions(context).section(),
+            Kind.QUESTIONS.of(new OpenQuestions(context).lines()),
+            Kind.CLOSING.of(Stream.empty())));
   }
 
   public Section section(Kind kind) {

@@ -81,6 +81,9 @@ public record PageEdit(
       for (String id : declared.keys(section)) {
         Stream.of(Field.values())
             .filter(it -> declared.text(it.path(section, id)).equals(Optional.of(it.unset)))
+
+            // Beside an agent's strike, "struck: false" is a person's answer.
+            .filter(it -> it != Field.STRUCK || !hasAgentStrike(declared, id))
             .forEach(it -> paths.add(it.path(section, id)));
       }
     }
@@ -89,5 +92,18 @@ public record PageEdit(
 
   public boolean hasWords() {
     return !text.isEmpty() || !fix.isEmpty();
+  }
+
+  /** Whether a coding agent struck a line about which no person has said anything. */
+  public static boolean isStruckByAgent(DeclaredValues declared, String id) {
+    return hasAgentStrike(declared, id)
+        && !declared.has(Field.STRUCK.path(LINES, id))
+        && !of(declared, LINES, id).hasWords();
+  }
+
+  private static boolean hasAgentStrike(DeclaredValues declared, String id) {
+    return declared
+        .text(DesignRecordKey.of(LINES + ".*.agent.struck", id))
+        .equals(Optional.of("true"));
   }
 }

@@ -1,0 +1,125 @@
+package godmode.cli;
+
+import godmode.core.assembly.design.PageEdit;
+import godmode.core.judgment.risk.Risk;
+import godmode.engine.interview.PageEditor;
+import godmode.templates.UntrustedTextEscaper;
+import godmode.templates.page.Correction;
+import godmode.templates.page.LineId;
+import godmode.templates.page.PagePreview.Entry;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The edits that both forms of the preview offer, with their questions. Each returns what to tell
+ * the person.
+ *
+ * @param openGrid lets the person correct the cells behind a row or an arrow
+ * @param openPair lets the person correct the pair behind a line
+ */
+record PreviewActions(
+    PageEditor editor,
+    CorrectionDialog dialog,
+    Consumer<Entry> openGrid,
+    Consumer<Entry> openPair) {
+  private static final String UNCHANGED = "Nothing was changed.";
+
+  String strike(Entry entry) {
+    return editor
+        .strike(entry)
+        .orElse("Struck from the whole page. Checks and reports stay as they are.");
+  }
+
+  String restore(Entry entry) {
+    return editor.restore(entry).orElse("Your edit was taken back.");
+  }
+
+  /**
+   * @param reason asked for if it is empty
+   */
+  String reject(Entry entry, String reason) {
+    Optional<Risk> risk = entry.conclusion(Risk.class);
+    if (risk.isEmpty()) {
+      return "Only a risk that godmode found can be rejected. Strike or correct this line.";
+    }
+    try {
+      return editor
+          .dismiss(
+              risk.get(),
+              reason.isEmpty() ? dialog.required("Why does it not apply? Enter cancels.") : reason)
+          .orElse("Recorded that the risk does not apply.");
+    } catch (CorrectionDialog.Canceled e) {
+      return UNCHANGED;
+    }
+  }
+
+  String add() {
+    return editOwn(editor.newRisk());
+  }
+
+  String correct(Entry entry) {
+    if (entry.is(LineId.Kind.OWN_RISK)) {
+      return editOwn(editor.edit(entry));
+    }
+    if (entry.correction().isEmpty()) {
+      return "This line only reports edits, so it cannot be corrected.";
+    }
+    Correction correction = entry.correction().get();
+    if (correction.takesWords()) {
+      return reword(entry, correction);
+    }
+    (correction == Correction.IN_GRID ? openGrid : openPair).accept(entry);
+    return "The page follows your answers.";
+  }
+
+  private String reword(Entry entry, Correction correction) {
+    PageEdit earlier = editor.edit(entry);
+    boolean isRemark = correction == Correction.REMARK;
+    String oldText = earlier.hasWords() || isRemark ? earlier.text() : entry.claim();
+    String oldFix =
+        earlier.hasWords() || isRemark
+            ? earlier.fix()
+            : entry.conclusion(Risk.class).map(it -> it.fix().action()).orElse("");
+    try {
+      String text =
+          ask(
+              isRemark
+                  ? "This line follows from your answers. What should the page add to it?"
+                  : "What should the page say?",
+              oldText);
+      String fix = correction == Correction.RISK_AND_FIX ? ask("What is the fix?", oldFix) : "";
+      // Unchanged words of people's own renew a correction that is outdated.
+      return !earlier.hasWords() && text.equals(oldText) && fix.equals(oldFix)
+          ? UNCHANGED
+          : editor.correct(entry, text, fix).orElse("Corrected.");
+    } catch (CorrectionDialog.Canceled e) {
+      return UNCHANGED;
+    }
+  }
+
+  private String editOwn(PageEdit risk) {
+    try {
+      String text = ask("What can go wrong? (optional)", risk.text());
+      String fix = ask("What is the fix? (optional)", risk.fix());
+      if (text.isEmpty() && fix.isEmpty()) {
+        return UNCHANGED;
+      }
+      String answer = dialog.line("Should it lead the page? " + (risk.leads() ? "[Y/n]" : "[y/N]"));
+      boolean leads = answer.isEmpty() ? risk.leads() : answer.matches("(?i)y|yes");
+      return editor.putRisk(risk.id(), text, fix, leads).orElse("Recorded in your words.");
+    } catch (CorrectionDialog.Canceled e) {
+      return UNCHANGED;
+    }
+  }
+
+  private String ask(String question, String oldText) throws CorrectionDialog.Canceled {
+    String hint = dialog.prompt().marks() ? " Ctrl-U clears the line." : " Enter keeps: " + oldText;
+    dialog.say(oldText.isEmpty() ? question : question + hint);
+    Prompt.Input input = dialog.prompt().line("  > ", UntrustedTextEscaper.line(oldText));
+    if (input.command().isPresent()) {
+      throw new CorrectionDialog.Canceled();
+    }
+    dialog.echo(input.text());
+    return input.text().isEmpty() && !dialog.prompt().marks() ? oldText : input.text();
+  }
+}

@@ -1,0 +1,147 @@
+package godmode.engine.interview;
+
+import godmode.core.assembly.design.DeclaredValues;
+import godmode.core.assembly.design.DesignRecordKey;
+import godmode.core.assembly.design.DismissedRisk;
+import godmode.core.assembly.design.PageEdit;
+import godmode.core.assembly.design.PageEdit.Field;
+import godmode.core.judgment.risk.Risk;
+import godmode.engine.session.Session;
+import godmode.templates.page.LineId;
+import godmode.templates.page.PagePreview;
+import godmode.templates.page.PagePreview.Entry;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Records what people change about the lines of the page. Each edit is recorded as a whole, or else
+ * returns why it cannot be.
+ */
+public final class PageEditor {
+  private final Session session;
+  private final Runnable saveDraft;
+
+  /**
+   * @param saveDraft runs after each change, so that an interrupted session keeps it
+   */
+  public PageEditor(Session session, Runnable saveDraft) {
+    this.session = session;
+    this.saveDraft = saveDraft;
+  }
+
+  /** The page with all edits so far. */
+  public List<Entry> entries() {
+    return PagePreview.of(session.review()).entries();
+  }
+
+  /** What people have written for an entry so far. */
+  public PageEdit edit(Entry entry) {
+    return PageEdit.of(declared(), section(entry), key(entry));
+  }
+
+  public Optional<String> strike(Entry entry) {
+    return entry.original().isEmpty() || entry.state() == PagePreview.State.OUTDATED
+        ? Optional.of("This line only reports edits. Restore those to remove it.")
+        : record(Map.of(Field.STRUCK.path(PageEdit.LINES, entry.id()), "true"));
+  }
+
+  /** Takes back a strike, or else people's words, or else the rejection of a risk. */
+  public Optional<String> restore(Entry entry) {
+    if (entry.isStruck()) {
+      return record(Map.of(Field.STRUCK.path(PageEdit.LINES, entry.id()), Field.STRUCK.unset()));
+    }
+    if (edit(entry).hasWords()) {
+      return record(section(entry), key(entry), Map.of());
+    }
+    return entry.is(LineId.Kind.DISMISSED)
+        ? record(
+            Map.of(
+                DesignRecordKey.of(DismissedRisk.COMPONENTS, entry.subject()),
+                DeclaredValues.NO_NEEDS))
+        : Optional.of("This line has no edit to take back.");
+  }
+
+  /** Rewords a line of the analysis, until that line changes. */
+  public Optional<String> correct(Entry entry, String text, String fix) {
+    return record(
+        PageEdit.LINES,
+        entry.id(),
+        Map.of(Field.TEXT, text, Field.FIX, fix, Field.DIGEST, entry.digest()));
+  }
+
+  /** An empty risk under a name that the record does not use yet. */
+  public PageEdit newRisk() {
+    int number = 1;
+    while (declared().keys(PageEdit.RISKS).contains("risk-" + number)) {
+      number++;
+    }
+    return PageEdit.of(declared(), PageEdit.RISKS, "risk-" + number);
+  }
+
+  /** Adds or replaces a risk of people's own. Either the text or the fix may be empty. */
+  public Optional<String> putRisk(String name, String text, String fix, boolean leads) {
+    return record(
+        PageEdit.RISKS,
+        name,
+        Map.of(Field.TEXT, text, Field.FIX, fix, Field.LEADS, leads ? "true" : ""));
+  }
+
+  /** Records that a risk does not apply, which also removes it from the reports. */
+  public Optional<String> dismiss(Risk risk, String because) {
+    Map<String, String> values = new LinkedHashMap<>();
+    String path = DesignRecordKey.of(DismissedRisk.COMPONENTS, risk.id());
+    if (risk.components().isEmpty()) {
+      // No list replaces the one by which this session may have restored the risk.
+      session.answers().withdraw(path::equals);
+    } else {
+      values.put(
+          path,
+          Stream.concat(
+                  risk.components().stream(),
+                  declared().list(path).stream().filter(it -> !it.equals(DeclaredValues.NO_NEEDS)))
+              .distinct()
+              .collect(Collectors.joining(", ")));
+    }
+    values.put(DesignRecordKey.of(DismissedRisk.BECAUSE, risk.id()), because);
+    return record(values);
+  }
+
+  /** Takes back what this session has dismissed. */
+  public void withdrawDismissals() {
+    session.answers().withdraw(path -> DesignRecordKey.split(path).get(0).equals("dismissed"));
+    saveDraft.run();
+  }
+
+  private static String section(Entry entry) {
+    return entry.is(LineId.Kind.OWN_RISK) ? PageEdit.RISKS : PageEdit.LINES;
+  }
+
+  private static String key(Entry entry) {
+    return entry.is(LineId.Kind.OWN_RISK) ? entry.subject() : entry.id();
+  }
+
+  private DeclaredValues declared() {
+    return session.answers().declared();
+  }
+
+  /** Replaces a whole entry. */
+  private Optional<String> record(String section, String key, Map<Field, String> fields) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (Field field : Field.values()) {
+      String text = fields.getOrDefault(field, "");
+      String path = field.path(section, key);
+      if (!text.isBlank() || declared().has(path)) {
+        values.put(path, text.isBlank() ? field.unset() : text);
+      }
+    }
+    return record(values);
+  }
+
+  private Optional<String> record(Map<String, String> values) {
+    return new GridEditor(session, saveDraft).record(values);
+  }
+}

@@ -1,0 +1,196 @@
+package godmode.templates.page;
+
+import godmode.core.assembly.design.DeclaredValues;
+import godmode.core.assembly.design.PageEdit;
+import godmode.core.facts.vocabulary.Sha256;
+import godmode.core.facts.vocabulary.SharedPhrases;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Applies what people struck, corrected and added to the lines that the analysis offers. */
+final class PageEdits {
+  /** The id of the note that discloses the edits, which no edit can change. */
+  static final LineId NOTE = LineId.Kind.OMISSION.of("edits");
+
+  /** Lines move, and an answer has no place to cite until the record is written. */
+  private static final Pattern CITATION = Pattern.compile(" \\([^()]*:\\d+\\)");
+
+  private static final int DIGEST_BYTES = 4;
+
+  private final DeclaredValues declared;
+  private final List<Section> offered;
+
+  /** The last line of each id, since the lead only repeats what follows it. */
+  private final Map<String, Line> originals = new LinkedHashMap<>();
+
+  /**
+   * @param offered all sections, before they are shortened
+   */
+  PageEdits(DeclaredValues declared, List<Section> offered) {
+    this.declared = declared;
+    this.offered = offered;
+    offered.forEach(
+        section -> section.lines().forEach(it -> originals.put(it.id().toString(), it)));
+  }
+
+  /** The sections in people's words, still with the struck lines and those that will not fit. */
+  List<Section> reworded() {
+    return offered.stream().map(this::reworded).toList();
+  }
+
+  private Section reworded(Section section) {
+    Section.Kind kind = section.kind();
+    Stream<Line> lines = section.lines().stream().map(it -> corrected(it, kind));
+    return section.with(
+        switch (kind) {
+          case LEAD -> Stream.concat(ownRisks(kind, /* leads= */ true), lines);
+          case FIXES ->
+              Stream.of(
+                      ownRisks(kind, /* leads= */ true), lines, ownRisks(kind, /* leads= */ false))
+                  .flatMap(it -> it);
+          case CLOSING -> Stream.concat(lines, note().stream());
+          default -> lines;
+        });
+  }
+
+  /** What the page prints of a reworded section. */
+  Section printed(Section section) {
+    return section.with(section.lines().stream().filter(it -> !isStruck(it.id()))).shortened();
+  }
+
+  boolean isStruck(LineId id) {
+    return !id.equals(NOTE) && (edit(id).isStruck() || isStruckByAgent(id));
+  }
+
+  /** An agent cannot remove what people's answers decide. */
+  boolean isStruckByAgent(LineId id) {
+    return switch (id.kind()) {
+      case DEPLOYMENT, OMISSION, RISK, ARROW, QUESTION ->
+          PageEdit.isStruckByAgent(declared, id.toString());
+      default -> false;
+    };
+  }
+
+  /** The corrections of lines that now say something else, or are gone. */
+  List<PageEdit> outdated() {
+    return PageEdit.allOf(declared, PageEdit.LINES).stream()
+        .filter(it -> it.hasWords() && !it.isStruck() && !applies(it))
+        .toList();
+  }
+
+  Optional<Line> original(String id) {
+    return Optional.ofNullable(originals.get(id));
+  }
+
+  static String digest(Line line) {
+    return HexFormat.of().formatHex(Sha256.of(withoutCitations(line)), 0, DIGEST_BYTES);
+  }
+
+  static String withoutCitations(Line line) {
+    return CITATION.matcher(line.plain()).replaceAll("");
+  }
+
+  private PageEdit edit(LineId id) {
+    return PageEdit.of(declared, PageEdit.LINES, id.toString());
+  }
+
+  private boolean applies(PageEdit edit) {
+    return edit.hasWords()
+        && original(edit.id())
+            .filter(it -> Correction.of(it).takesWords() && digest(it).equals(edit.digest()))
+            .isPresent();
+  }
+
+  private Line corrected(Line line, Section.Kind section) {
+    PageEdit edit = edit(line.id());
+    if (!applies(edit)) {
+      return line;
+    }
+    if (Correction.of(line) != Correction.REMARK) {
+      return statement(line.id(), words(edit, section, "corrected"));
+    }
+    List<Text> cells = new ArrayList<>(line.cells());
+    cells.add(
+        joined(
+            List.of(
+                cells.remove(cells.size() - 1),
+                styled("*", "(Maintainers: " + edit.text() + ")"))));
+    return line instanceof Statement statement
+        ? new Statement(line.id(), statement.conclusions(), line.places(), cells)
+        : new Question(line.id(), line.places(), cells);
+  }
+
+  private Stream<Line> ownRisks(Section.Kind section, boolean leads) {
+    return PageEdit.allOf(declared, PageEdit.RISKS).stream()
+        .filter(it -> it.leads() == leads)
+        .map(it -> statement(LineId.Kind.OWN_RISK.of(it.id()), words(it, section, "added")));
+  }
+
+  private static Text words(PageEdit edit, Section.Kind section, String verb) {
+    List<Text> parts = new ArrayList<>();
+    boolean isFix = section == Section.Kind.FIXES;
+    // Emphasis also keeps words such as "1. first" from starting a list.
+    parts.add(
+        styled(
+            isFix || section == Section.Kind.LEAD ? "**" : "*",
+            sentence(edit.text().isEmpty() ? edit.fix() : edit.text())));
+    if (isFix && !edit.text().isEmpty() && !edit.fix().isEmpty()) {
+      parts.add(styled("", sentence(edit.fix())));
+    }
+    parts.add(styled("*", "(" + verb + " by the maintainers)"));
+    return joined(parts);
+  }
+
+  private Optional<Line> note() {
+    List<LineId> struck = originals.values().stream().map(Line::id).filter(this::isStruck).toList();
+    long byAgent = struck.stream().filter(this::isStruckByAgent).count();
+    List<String> counts =
+        Stream.of(
+                counted(struck.size() - byAgent, "line", "that the maintainers struck"),
+                counted(byAgent, "line", "that a coding agent struck"),
+                counted(outdated().size(), "correction", "whose subject has changed since"))
+            .flatMap(Optional::stream)
+            .toList();
+    return counts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            statement(
+                NOTE,
+                Text.of(
+                    "This page leaves out "
+                        + SharedPhrases.joined(counts, " and ")
+                        + "; see the design record.")));
+  }
+
+  private static Optional<String> counted(long count, String noun, String clause) {
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(count + " " + noun + (count == 1 ? " " : "s ") + clause);
+  }
+
+  private static Line statement(LineId id, Text text) {
+    return new Statement(id, List.of(Quoted.FROM_RECORD), List.of(), List.of(text));
+  }
+
+  private static String sentence(String words) {
+    return ".!?…。！？".indexOf(words.charAt(words.length() - 1)) < 0 ? words + "." : words;
+  }
+
+  private static Text styled(String emphasis, String words) {
+    Text text = Text.of(words.replace('\n', ' '));
+    return new Text(emphasis + text.markdown() + emphasis, text.plain());
+  }
+
+  private static Text joined(List<Text> parts) {
+    return new Text(
+        parts.stream().map(Text::markdown).collect(Collectors.joining(" ")).strip(),
+        parts.stream().map(Text::plain).collect(Collectors.joining(" ")).strip());
+  }
+}

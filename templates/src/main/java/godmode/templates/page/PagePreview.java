@@ -1,0 +1,123 @@
+package godmode.templates.page;
+
+import godmode.core.assembly.design.PageEdit;
+import godmode.core.facts.vocabulary.Grouping;
+import godmode.core.judgment.review.Review;
+import godmode.core.judgment.risk.Risk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Every line of the page as plain text, with the struck lines in their places, and then the
+ * corrections that no longer apply.
+ */
+public record PagePreview(List<Entry> entries) {
+  public PagePreview {
+    entries = List.copyOf(entries);
+  }
+
+  /** Whether an entry is on the page, or else why not. */
+  public enum State {
+    SHOWN,
+    STRUCK,
+    STRUCK_BY_AGENT,
+    OUTDATED
+  }
+
+  /**
+   * One line.
+   *
+   * @param id its key in the design record
+   * @param original what the analysis says, or the added risk; empty if there is nothing to edit
+   */
+  public record Entry(
+      Section.Kind section, String id, State state, String text, Optional<Line> original) {
+    public boolean is(LineId.Kind kind) {
+      return original.filter(it -> it.id().kind() == kind).isPresent();
+    }
+
+    public boolean isStruck() {
+      return state == State.STRUCK || state == State.STRUCK_BY_AGENT;
+    }
+
+    public String subject() {
+      return original.orElseThrow().id().subject();
+    }
+
+    public Optional<Correction> correction() {
+      return original.map(Correction::of);
+    }
+
+    public String digest() {
+      return PageEdits.digest(original.orElseThrow());
+    }
+
+    /** The words from which a correction starts. */
+    public String claim() {
+      return conclusion(Risk.class)
+          .map(Risk::message)
+          .orElseGet(() -> PageEdits.withoutCitations(original.orElseThrow()));
+    }
+
+    /** The first conclusion of a type that the line states. */
+    public <T> Optional<T> conclusion(Class<T> type) {
+      return original.orElse(null) instanceof Statement statement
+          ? statement.conclusions().stream().filter(type::isInstance).map(type::cast).findFirst()
+          : Optional.empty();
+    }
+  }
+
+  public static PagePreview of(Review review) {
+    PageEdits edits = Page.edits(new PageContext(review, /* pathToRoot= */ ""));
+    List<Entry> entries = new ArrayList<>();
+    for (Section section : edits.reworded()) {
+      List<Line> printed = edits.printed(section).lines();
+      section.lines().stream()
+          .filter(it -> printed.contains(it) || edits.isStruck(it.id()))
+          .forEach(it -> entries.add(entry(edits, section, it)));
+    }
+    for (PageEdit edit : edits.outdated()) {
+      entries.add(
+          new Entry(
+              Section.Kind.CLOSING,
+              edit.id(),
+              State.OUTDATED,
+              (edit.id() + ": " + edit.text() + " " + edit.fix()).strip(),
+              edits.original(edit.id())));
+    }
+    return new PagePreview(entries);
+  }
+
+  private static Entry entry(PageEdits edits, Section section, Line line) {
+    LineId id = line.id();
+    State struck = edits.isStruckByAgent(id) ? State.STRUCK_BY_AGENT : State.STRUCK;
+    return new Entry(
+        section.kind(),
+        id.toString(),
+        edits.isStruck(id) ? struck : State.SHOWN,
+        line.cells().size() == 1 ? line.plain() : row(section.heads(), line.cells()),
+        id.kind() == LineId.Kind.OWN_RISK ? Optional.of(line) : edits.original(id.toString()));
+  }
+
+  /** No table fits a terminal, so each cell gets a line with its head. Equal cells share one. */
+  private static String row(List<String> heads, List<Text> cells) {
+    return heads.get(0)
+        + ": "
+        + cells.get(0).plain()
+        + Grouping.by(
+                IntStream.range(1, cells.size())
+                    .boxed()
+                    .filter(it -> !cells.get(it).plain().isEmpty()),
+                it -> cells.get(it).plain())
+            .map(
+                columns ->
+                    "\n"
+                        + columns.stream().map(heads::get).collect(Collectors.joining(", "))
+                        + ": "
+                        + cells.get(columns.get(0)).plain())
+            .collect(Collectors.joining());
+  }
+}
