@@ -121,6 +121,7 @@ final class InteractiveSession {
       // runs and the behavior in a network partition is decided.
       if ((sections.isEmpty() || sections.contains(ReviewSection.CAP))
           && !interview.isGateClosed()) {
+        terminalAnswers.confirmPairs();
         terminalAnswers.confirmFixes();
       }
       // Only a whole review covers every aspect of the design, so only it ends with their status.

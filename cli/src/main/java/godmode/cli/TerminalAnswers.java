@@ -204,6 +204,13 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     print(QuestionText.aspects(DesignAspectStatuses.of(review), request));
   }
 
+  /** Asks about the facts that are kept twice. */
+  void confirmPairs() {
+    if (mapEditor.isPresent() && !isFinished) {
+      isFinished = !new PairPrompts(mapEditor.get().pairs(), dialog()).askAll();
+    }
+  }
+
   private void print(String text) {
     prompt.print(text);
   }

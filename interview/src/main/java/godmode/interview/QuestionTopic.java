@@ -24,6 +24,9 @@ public enum QuestionTopic {
           + " repository, so finding none does not show that there is none.",
       ReviewSection.CAP,
       ReviewSection.PARTITION),
+  PAIRS(
+      "Where one fact lives in two places, work is either accepted (A) or refused (C) while they are cut off. Normally, one copy either lags (L) or is waited for (C). If the copies can disagree for good and must not, godmode check fails until that is fixed.",
+      ReviewSection.CAP),
   UNKNOWN_EDGE(
       "The files show this connection, but not what happens without it. Until you say so, reports"
           + " say that the functions behind it may stop.",

@@ -4,6 +4,7 @@ import godmode.core.assembly.design.BusinessOperation;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.CodeFlow;
 import godmode.core.assembly.design.DeclaredFunction;
+import godmode.core.assembly.design.DeclaredPair;
 import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.DesignRecordKey;
@@ -54,6 +55,7 @@ final class ExampleDesign {
           "guards",
           "operations",
           "functions",
+          "pairs",
           "links",
           "flows",
           "limits",
@@ -109,6 +111,8 @@ final class ExampleDesign {
       return design.guards();
     } else if (rule instanceof Rule.OfOperation) {
       return design.operations();
+    } else if (rule instanceof Rule.OfPair) {
+      return design.pairs();
     } else if (rule instanceof Rule.OfFunction) {
       return design.functions();
     } else if (rule instanceof Rule.OfFlow of) {
@@ -131,6 +135,8 @@ final class ExampleDesign {
     } else if (rule instanceof Rule.OfOperation of
         && subject instanceof BusinessOperation operation) {
       return of.judge(operation, design);
+    } else if (rule instanceof Rule.OfPair of && subject instanceof DeclaredPair pair) {
+      return of.judge(pair, design);
     } else if (rule instanceof Rule.OfFunction of && subject instanceof DeclaredFunction function) {
       return of.judge(function, design);
     } else if (rule instanceof Rule.OfLink of && subject instanceof Connection link) {
@@ -170,25 +176,26 @@ final class ExampleDesign {
         facts(system, without(decisions, "classification")),
         Map.of(),
         limits(),
-        functions(),
-        List.of());
+        DeclaredFunction.allOf(declared("functions")),
+        List.of(),
+        DeclaredPair.allOf(declared("pairs")));
   }
 
-  private List<DeclaredFunction> functions() {
+  private DeclaredValues declared(String section) {
     FactOrigin origin =
         new FactOrigin.Declared(new SourceLocation(".godmode/shop.design.yaml", 1, 1));
     Map<String, DeclaredValues.Declared> values = new LinkedHashMap<>();
-    named("functions")
+    named(section)
         .forEach(
             (name, fields) ->
                 fields.forEach(
                     (field, value) -> {
-                      String path = DesignRecordKey.of("functions.*." + field, name);
+                      String path = DesignRecordKey.of(section + ".*." + field, name);
                       values.put(
                           field.equals("covers") ? path + ".0" : path,
                           new DeclaredValues.Declared(String.valueOf(value), origin));
                     }));
-    return DeclaredFunction.allOf(DeclaredValues.of(values));
+    return DeclaredValues.of(values);
   }
 
   private List<DetectedWiring> limits() {

@@ -80,17 +80,17 @@ public record ReviewHeadline(
     Design design = review.design();
     List<DataClass> data = DataClass.of(review);
     SystemConsistency consistency = SystemConsistency.of(review.designs(), review.declared());
-    Optional<SystemTradeOff> functionTradeOff = SystemTradeOff.of(review);
+    Optional<SystemTradeOff> tradeOff = SystemTradeOff.of(review);
     String sharding = decided(design.fact(Attributes.SHARDING_STRATEGY));
     return new ReviewHeadline(
         review.system(),
         review.declared().text("system.topology").orElse(NOT_DECIDED),
         nodes(design),
-        // What the users' functions do takes precedence over the decisions about classes of data.
-        functionTradeOff
+        // The table of pairs takes precedence over the decisions about classes of data.
+        tradeOff
             .map(it -> tradeOffLabel(it, it.cap()))
             .orElseGet(() -> consistencyLabel(consistency, consistency.cap())),
-        functionTradeOff
+        tradeOff
             .map(it -> tradeOffLabel(it, it.pacelc()))
             .orElseGet(() -> consistencyLabel(consistency, consistency.pacelc())),
         consistency(
@@ -114,9 +114,10 @@ public record ReviewHeadline(
     return consistency.contradictions().isEmpty() ? level.orElse(NOT_DECIDED) : CONTRADICTION;
   }
 
-  /** The CAP or PACELC class. It does not apply to a deployment without connections and stores. */
+  /** The CAP or PACELC class. It does not apply to a deployment that keeps nothing twice. */
   private static String tradeOffLabel(SystemTradeOff tradeOff, Optional<String> tradeOffClass) {
-    return tradeOffClass.orElse(tradeOff.usesNetwork() ? UNKNOWN : NONE);
+    return tradeOffClass.orElse(
+        tradeOff.unknown() > 0 || !tradeOff.choices().isEmpty() ? UNKNOWN : NONE);
   }
 
   private static String decided(Fact<?> fact) {

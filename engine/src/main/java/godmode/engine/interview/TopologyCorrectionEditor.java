@@ -47,6 +47,11 @@ public final class TopologyCorrectionEditor {
     return new GridEditor(session, saveDraft);
   }
 
+  /** Changes the facts that are kept twice. */
+  public PairEditor pairs() {
+    return new PairEditor(session, saveDraft);
+  }
+
   /** Dismisses risks that do not apply. */
   public RiskEditor risks() {
     return new RiskEditor(session, saveDraft);

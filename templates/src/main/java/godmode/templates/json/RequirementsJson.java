@@ -20,7 +20,13 @@ final class RequirementsJson {
 
   private static void requirement(JsonWriter json, Requirement requirement, Review review)
       throws IOException {
-    json.text("kind", word(requirement.kind()));
+    // The released set of kinds is closed, so only its path shows that a requirement is of a pair.
+    json.text(
+        "kind",
+        word(
+            requirement.kind() == Requirement.Kind.AGREEMENT
+                ? Requirement.Kind.PARTITION
+                : requirement.kind()));
     json.text("subject", requirement.subject());
     json.text("environment", requirement.environment().name());
     json.text("status", word(requirement.status()));

@@ -52,9 +52,9 @@ final class FixList {
     Set<Kind> broken =
         switch (risk.damage()) {
           case ALL_DATA, RECENT_DATA, LOST_MESSAGES ->
-              EnumSet.of(Kind.FUNCTION_LOSS, Kind.RPO, Kind.PARTITION, Kind.READS);
+              EnumSet.of(Kind.FUNCTION_LOSS, Kind.RPO, Kind.PARTITION, Kind.AGREEMENT, Kind.READS);
           case NO_RESTORE, SINCE_LAST_BACKUP -> EnumSet.of(Kind.FUNCTION_LOSS, Kind.RPO);
-          case REPEATED_WORK -> EnumSet.of(Kind.FUNCTION_REPEAT, Kind.DUPLICATES);
+          case REPEATED_WORK -> EnumSet.of(Kind.FUNCTION_REPEAT, Kind.AGREEMENT, Kind.DUPLICATES);
           case WRONG_RESULT -> EnumSet.of(Kind.READS, Kind.PARTITION);
           case FULL_OUTAGE, PARTIAL_OUTAGE, UNLIKELY_OUTAGE ->
               EnumSet.of(Kind.FUNCTION_AVAILABILITY, Kind.FAULT_TOLERANCE, Kind.RTO);

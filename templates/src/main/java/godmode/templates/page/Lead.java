@@ -22,7 +22,10 @@ final class Lead {
   Stream<Statement> lines() {
     Stream<Statement> candidates =
         Stream.of(
-                context.gaps().stream().map(this::unmet),
+                new PairTable(context).lead(),
+                context.gaps().stream()
+                    .filter(it -> it.kind() != Requirement.Kind.AGREEMENT)
+                    .map(this::unmet),
                 cells(Outcome.LOSES_WORK, " can lose work"),
                 cells(Outcome.WRONG_ANSWER, " can give a wrong or empty answer"),
                 context.risks().stream()

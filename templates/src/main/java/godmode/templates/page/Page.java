@@ -38,7 +38,7 @@ public record Page(String system, List<Section> sections, String mermaid) {
             context.functions().isEmpty()
                 ? new StoreTable(context).section()
                 : new OutageTable(context).section(),
-            Kind.PAIRS.of(Stream.empty()),
+            new PairTable(context).section(),
             Kind.FIXES.of(new FixList(context).lines()),
             new Decisions(context).section(),
             Kind.QUESTIONS.of(new OpenQuestions(context).lines()),

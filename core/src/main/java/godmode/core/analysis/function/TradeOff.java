@@ -2,6 +2,7 @@ package godmode.core.analysis.function;
 
 import godmode.core.assembly.design.FunctionPromise;
 import godmode.core.assembly.design.Pacelc;
+import godmode.core.facts.fact.Certainty;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param awaited the components that it cannot do without, the nearest first
  * @param deferred the components that it catches up with later, or does without
  * @param divergent the ids of awaited stores that accept writes on both sides of a partition
- * @param lags why its answers or results can be stale
+ * @param lags how well each cause of stale answers or results is known
  * @param isTraced whether all its work was followed, so that finding no lag means something
  * @param isComplete whether it is established that it waits for no other component
  */
@@ -24,7 +25,7 @@ public record TradeOff(
     List<ComponentNeed> awaited,
     List<ComponentNeed> deferred,
     List<String> divergent,
-    List<Lag> lags,
+    List<Certainty> lags,
     boolean isTraced,
     boolean isComplete) {
   public TradeOff {
@@ -76,7 +77,8 @@ public record TradeOff(
   /** Empty without a choice, or if nothing shows whether its answers are current. */
   public Optional<Pacelc> pacelc() {
     // A function that waits for nothing answers before its deferred work is done.
-    boolean isLagging = awaited.isEmpty() || lags.stream().anyMatch(Lag::certain);
+    boolean isLagging =
+        awaited.isEmpty() || lags.stream().anyMatch(it -> it.voice() == Certainty.Voice.STATEMENT);
     return isConsistent()
         // "Current" can be claimed only if all work was followed and not even a possible lag was
         // found.

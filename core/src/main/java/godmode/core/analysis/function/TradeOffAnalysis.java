@@ -1,7 +1,6 @@
 package godmode.core.analysis.function;
 
 import godmode.core.analysis.delivery.Delivery;
-import godmode.core.analysis.dependency.ChannelEnd;
 import godmode.core.analysis.dependency.DependencyGraph;
 import godmode.core.analysis.dependency.MessagePath;
 import godmode.core.analysis.dependency.Step;
@@ -16,13 +15,11 @@ import godmode.core.analysis.role.StoreRole;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.Service;
-import godmode.core.assembly.evidence.Handler;
 import godmode.core.facts.catalog.TechnologyRole;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.EdgeType;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,27 +123,28 @@ final class TradeOffAnalysis {
             .orElse(!step.route().isEmpty());
   }
 
-  private List<Lag> lags(List<Delivery> deliveries) {
-    Stream<Lag> lagsOfCopies =
+  private List<Certainty> lags(List<Delivery> deliveries) {
+    Stream<Certainty> lagsOfCopies =
         needs.stream()
             // No answer waits for queued work, and tokens are not part of the answer.
             .filter(it -> it.step().type() != EdgeType.QUEUED && !it.isForTokens())
-            .flatMap(it -> Stream.of(lagOfCopy(it), lagOfEvents(it)).flatMap(Optional::stream));
+            .filter(it -> isCopy(it) || learnsFromMessages(it))
+            .map(ComponentNeed::certainty);
     return Stream.concat(lagsOfCopies, deliveries.stream().flatMap(it -> queuedWork(it).stream()))
         .toList();
   }
 
-  private Optional<Lag> lagOfCopy(ComponentNeed need) {
+  private boolean isCopy(ComponentNeed need) {
     return design
         .cluster(need.component())
         .filter(it -> design.internalStoreReason(it).isEmpty())
-        .flatMap(store -> kindOfCopy(store, need))
-        .map(it -> new Lag(it, need.component(), need.certainty(), need.step().evidence()));
+        .filter(store -> isCopy(store, need))
+        .isPresent();
   }
 
-  private Optional<Lag.Kind> kindOfCopy(Cluster store, ComponentNeed need) {
+  private boolean isCopy(Cluster store, ComponentNeed need) {
     if (store.type() == ComponentType.SEARCH) {
-      return Optional.of(Lag.Kind.INDEX);
+      return true;
     }
     Step client = need.step().previous();
     // What a gateway keeps in a cache are counters and sessions, not answers. A product such as
@@ -156,27 +154,19 @@ final class TradeOffAnalysis {
         && store.type() == ComponentType.CACHE
         && StoreRole.isCertain(design, store)
         && StoreRole.of(design, store).equals(Optional.of(StoreRole.CACHE))) {
-      return Optional.of(Lag.Kind.CACHE);
+      return true;
     }
     // If a failover loses recent writes, replication is asynchronous and the replicas lag. That
     // only shows in answers if the function waits for the store.
-    return Optional.of(Lag.Kind.REPLICAS)
-        .filter(unused -> need.effect() == ComponentNeed.Effect.STOPS)
-        .filter(
-            unused ->
-                hasOutcome(
-                    need,
-                    Fault.MEMBER,
-                    it -> it.writes() == Writes.CONTINUE && it.loss() == Loss.RECENT));
+    return need.effect() == ComponentNeed.Effect.STOPS
+        && hasOutcome(
+            need, Fault.MEMBER, it -> it.writes() == Writes.CONTINUE && it.loss() == Loss.RECENT);
   }
 
-  /**
-   * Finds the lag of a service that answers the function and also consumes what another service
-   * sends.
-   */
-  private Optional<Lag> lagOfEvents(ComponentNeed need) {
+  /** Whether a service answers the function and also consumes what another service sends. */
+  private boolean learnsFromMessages(ComponentNeed need) {
     if (need.effect() != ComponentNeed.Effect.STOPS || need.step().isPassed()) {
-      return Optional.empty();
+      return false;
     }
     String service = need.component();
     List<MessagePath> received =
@@ -188,34 +178,19 @@ final class TradeOffAnalysis {
         .filter(it -> it.broker().isPresent() && !it.producer().equals(service))
         .filter(it -> !it.carriesRequests())
         .flatMap(it -> it.receiver().stream())
-        .filter(it -> !it.hasPresumedOwner())
-        // A consumer that writes is the best evidence of a copy.
-        .max(Comparator.comparing(TradeOffAnalysis::writes))
-        .map(it -> new Lag(Lag.Kind.EVENTS, service, need.certainty(), List.of(it.at())));
+        .anyMatch(it -> !it.hasPresumedOwner());
   }
 
-  private static boolean writes(ChannelEnd consumer) {
-    return consumer.handler().effects().stream()
-        .anyMatch(it -> it.kind() == Handler.EffectKind.WRITE);
-  }
-
-  private Optional<Lag> queuedWork(Delivery delivery) {
+  private static Optional<Certainty> queuedWork(Delivery delivery) {
     MessagePath path = delivery.path();
     // A request is answered and a notification is not stored, so neither leaves work for later.
-    if (path.sends().isEmpty() || path.carriesRequests() || delivery.isNotification()) {
-      return Optional.empty();
-    }
-    ChannelEnd send = path.sends().get(0);
-    return Optional.of(path.consumer())
-        .filter(it -> !it.isEmpty())
-        .or(() -> path.broker().map(Cluster::id))
-        .map(
-            it ->
-                new Lag(
-                    Lag.Kind.QUEUED_WORK,
-                    it,
-                    Certainty.TRACED.guessedUnless(!path.hasPresumedEnd()),
-                    List.of(send.at())));
+    boolean leavesWork =
+        !path.sends().isEmpty()
+            && !path.carriesRequests()
+            && !delivery.isNotification()
+            && (path.receiver().isPresent() || path.broker().isPresent());
+    return Optional.of(Certainty.TRACED.guessedUnless(!path.hasPresumedEnd()))
+        .filter(unused -> leavesWork);
   }
 
   private boolean hasOutcome(ComponentNeed need, Fault fault, Predicate<FailureOutcome> condition) {

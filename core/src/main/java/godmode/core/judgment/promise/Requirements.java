@@ -45,6 +45,11 @@ public final class Requirements {
           .forEach(
               function -> requirements.addAll(new FunctionRequirements(design, function).all()));
     }
+    designs.forEach(
+        design ->
+            design.pairs().stream()
+                .filter(pair -> functionEnvironments.covers(design, pair))
+                .forEach(pair -> PairRequirement.of(design, pair).ifPresent(requirements::add)));
     requirements.sort(Comparator.comparing(Requirement::status).thenComparing(Requirement::kind));
     return List.copyOf(requirements);
   }

@@ -2,91 +2,98 @@ package godmode.core.judgment.promise;
 
 import godmode.core.analysis.consistency.DataClassGuarantee;
 import godmode.core.analysis.consistency.SystemConsistency;
-import godmode.core.analysis.function.FunctionBehavior;
-import godmode.core.analysis.function.TradeOff;
+import godmode.core.analysis.pair.Pair;
+import godmode.core.analysis.pair.Pairs;
 import godmode.core.assembly.design.Design;
-import godmode.core.assembly.design.FunctionPromise;
+import godmode.core.assembly.design.FunctionPromise.WhenUnreachable;
 import godmode.core.assembly.design.Pacelc;
-import godmode.core.judgment.review.FunctionEnvironments;
 import godmode.core.judgment.review.Review;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The CAP and PACELC choices of the user functions of the main deployment, taken together.
+ * The table of the facts that the main deployment keeps twice, as CAP choices and PACELC classes.
  *
- * @param choices the CAP choices of the functions for which the design record or a proven
- *     dependency decides
- * @param classes the PACELC classes of those among them whose detected behavior matches that choice
- * @param unknown how many functions have dependencies, but no known choice
- * @param usesNetwork whether the deployment has any connection or store
+ * @param unknown how many pairs have no established choice
  */
-public record SystemTradeOff(
-    Set<FunctionPromise.WhenUnreachable> choices,
-    Set<Pacelc> classes,
-    int unknown,
-    boolean usesNetwork) {
+public record SystemTradeOff(Set<WhenUnreachable> choices, Set<Pacelc> classes, int unknown) {
+
   public SystemTradeOff {
     choices = Set.copyOf(choices);
     classes = Set.copyOf(classes);
   }
 
   /**
-   * Returns the choices of the functions; empty if the decisions about data determine the system's
-   * choice, or still have to.
+   * Empty if the decisions about classes of data determine the system's choice, or still have to.
    */
   public static Optional<SystemTradeOff> of(Review review) {
     SystemConsistency consistency = SystemConsistency.of(review.designs(), review.declared());
-    // A CP or AP decision about any class of data describes the system instead, and contradictory
-    // decisions must be resolved first.
-    if (!consistency.contradictions().isEmpty()
-        || consistency.data().stream().anyMatch(guarantee -> guarantee.cap().isPresent())) {
+    if (!consistency.contradictions().isEmpty()) {
       return Optional.empty();
     }
-    Design design = new FunctionEnvironments(review.designs(), review.topology()).designs().get(0);
-    // Without declared functions, a decision about partitions of the data takes precedence.
-    if (design.functions().isEmpty()
-        && consistency.data().stream().anyMatch(guarantee -> !guarantee.partition().isEmpty())) {
+    Design design = review.shownDesign();
+    SystemTradeOff table = ofPairs(design);
+    if (!design.pairs().isEmpty() && !table.choices.isEmpty()) {
+      return Optional.of(table);
+    }
+    Set<WhenUnreachable> promised =
+        design.functions().stream()
+            .flatMap(it -> it.promise().unreachable().stream())
+            .collect(Collectors.toSet());
+    boolean isDecidedForData =
+        consistency.data().stream()
+            .anyMatch(
+                it ->
+                    it.cap().isPresent()
+                        || (design.functions().isEmpty() && !it.partition().isEmpty()));
+    boolean isOpenForData =
+        promised.isEmpty() && !consistency.data().stream().allMatch(DataClassGuarantee::isSingle);
+    if (isDecidedForData || isOpenForData) {
       return Optional.empty();
     }
-    boolean hasDeclaredChoice =
-        design.functions().stream().anyMatch(it -> it.promise().unreachable().isPresent());
-    // Data with a single copy has no CAP choice of its own, so the functions decide.
-    return hasDeclaredChoice || consistency.data().stream().allMatch(DataClassGuarantee::isSingle)
-        ? Optional.of(ofFunctions(design))
-        : Optional.empty();
+    // What people require of functions stands in while the table shows no choice.
+    return Optional.of(
+        table.choices.isEmpty() ? new SystemTradeOff(promised, Set.of(), table.unknown) : table);
   }
 
-  private static SystemTradeOff ofFunctions(Design design) {
-    Set<FunctionPromise.WhenUnreachable> choices = new HashSet<>();
-    Set<Pacelc> classes = new HashSet<>();
-    int unknown = 0;
-    for (FunctionBehavior behavior : FunctionBehavior.allOf(design)) {
-      TradeOff currentTradeOff = behavior.tradeOff();
-      Optional<FunctionPromise.WhenUnreachable> choice =
-          behavior.function().promise().unreachable().or(() -> behavior.asPromise().unreachable());
-      choice.ifPresent(choices::add);
-      // The PACELC class describes the detected behavior, so it would mislead if that contradicts
-      // the choice.
-      if (choice.isPresent() && choice.equals(currentTradeOff.choice())) {
-        currentTradeOff.pacelc().ifPresent(classes::add);
-      } else if (choice.isEmpty() && currentTradeOff.hasDependencies()) {
-        unknown++;
-      }
-    }
-    // A function with dependencies proves that a network is used, even if no connection was found.
-    boolean usesNetwork = !design.links().isEmpty() || !design.clusters().isEmpty() || unknown > 0;
-    return new SystemTradeOff(choices, classes, unknown, usesNetwork);
+  public static SystemTradeOff ofPairs(Design design) {
+    List<Pair> candidates = Pairs.of(design).candidates();
+    List<Pair> stated =
+        candidates.stream()
+            .filter(it -> it.isEstablished() && it.cutOff().isEstablished())
+            .toList();
+    return new SystemTradeOff(
+        stated.stream().flatMap(SystemTradeOff::choicesOf).collect(Collectors.toSet()),
+        stated.stream()
+            .filter(it -> it.normally().isEstablished())
+            .flatMap(
+                pair ->
+                    choicesOf(pair)
+                        .map(
+                            it ->
+                                Pacelc.of(
+                                    it == WhenUnreachable.REFUSE,
+                                    pair.normally().says(Pair.Normally.WAITS))))
+            .collect(Collectors.toSet()),
+        candidates.size() - stated.size());
+  }
+
+  private static Stream<WhenUnreachable> choicesOf(Pair pair) {
+    return switch (pair.cutOff().value()) {
+      case ACCEPTS -> Stream.of(WhenUnreachable.CONTINUE);
+      case REFUSES -> Stream.of(WhenUnreachable.REFUSE);
+      case MIXED -> Stream.of(WhenUnreachable.values());
+    };
   }
 
   /** {@code CP}, {@code AP} or {@code mixed}; empty if no choice is known. */
   public Optional<String> cap() {
     return choices.size() > 1
         ? Optional.of("mixed")
-        : choices.stream()
-            .findFirst()
-            .map(it -> it == FunctionPromise.WhenUnreachable.REFUSE ? "CP" : "AP");
+        : choices.stream().findFirst().map(it -> it == WhenUnreachable.REFUSE ? "CP" : "AP");
   }
 
   /** The classes in use, such as {@code PA/EL, PC/EC}; empty if none is known. */

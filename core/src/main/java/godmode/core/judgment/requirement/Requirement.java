@@ -49,6 +49,8 @@ public record Requirement(
 
   /** What a requirement is about, the costliest gap first. */
   public enum Kind {
+    /** Two copies of a fact must not disagree for good. */
+    AGREEMENT,
     FUNCTION_LOSS,
     RPO,
     PARTITION,
@@ -65,6 +67,7 @@ public record Requirement(
     /** The rule whose findings are the gaps of this kind. */
     public String rule() {
       return switch (this) {
+        case AGREEMENT -> "unmet-pair-agreement";
         case RPO -> "unmet-rpo";
         case RTO -> "unmet-rto";
         case PARTITION -> "unmet-partition-behavior";
@@ -126,6 +129,9 @@ public record Requirement(
 
   /** The subject in a sentence. The name of a function is a phrase, so it is in quotes. */
   public String label() {
+    if (kind == Kind.AGREEMENT) {
+      return "the pair \"" + subject + '"';
+    }
     return kind.isOfFunction() ? '"' + subject + '"' : subject;
   }
 

@@ -1,7 +1,9 @@
 package godmode.core.judgment.review;
 
 import godmode.core.analysis.dependency.CoverIndex;
+import godmode.core.analysis.pair.Pairs;
 import godmode.core.assembly.design.DeclaredFunction;
+import godmode.core.assembly.design.DeclaredPair;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Topology;
@@ -77,9 +79,17 @@ public final class FunctionEnvironments {
    * as missing in the main one.
    */
   public boolean covers(Design design, DeclaredFunction function) {
-    List<Design> designsWithFunction =
-        designs().stream().filter(it -> hasFunction(it, function)).toList();
-    return (designsWithFunction.isEmpty() ? designs().subList(0, 1) : designsWithFunction)
+    return covers(design, it -> hasFunction(it, function));
+  }
+
+  /** The same for what the design record requires of a pair. */
+  public boolean covers(Design design, DeclaredPair pair) {
+    return covers(design, it -> Pairs.of(it).between(pair.between()).isPresent());
+  }
+
+  private boolean covers(Design design, Predicate<Design> hasSubject) {
+    List<Design> designsWithSubject = designs().stream().filter(hasSubject).toList();
+    return (designsWithSubject.isEmpty() ? designs().subList(0, 1) : designsWithSubject)
         .stream().anyMatch(it -> it.environment().equals(design.environment()));
   }
 

@@ -3,6 +3,7 @@ package godmode.core.judgment.review;
 import godmode.core.analysis.dependency.DependencyGraph;
 import godmode.core.analysis.remedy.FixCompletion;
 import godmode.core.assembly.design.DeclaredFunction;
+import godmode.core.assembly.design.DeclaredPair;
 import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.PlannedFacts;
@@ -172,7 +173,9 @@ public final class Reviewer {
     return (design, subject) ->
         subject instanceof DeclaredFunction function
             ? functions.covers(design, function)
-            : environments.covers(design, subject);
+            : subject instanceof DeclaredPair pair
+                ? functions.covers(design, pair)
+                : environments.covers(design, subject);
   }
 
   /**
@@ -296,6 +299,9 @@ public final class Reviewer {
     if (rule instanceof Rule.OfOperation) {
       return design.operations();
     }
+    if (rule instanceof Rule.OfPair) {
+      return design.pairs();
+    }
     if (rule instanceof Rule.OfFunction) {
       return design.functions();
     }
@@ -334,6 +340,9 @@ public final class Reviewer {
     if (rule instanceof Rule.OfOperation operationRule
         && subject instanceof godmode.core.assembly.design.BusinessOperation operation) {
       return operationRule.judge(operation, design);
+    }
+    if (rule instanceof Rule.OfPair pairRule && subject instanceof DeclaredPair pair) {
+      return pairRule.judge(pair, design);
     }
     if (rule instanceof Rule.OfFunction functionRule
         && subject instanceof DeclaredFunction function) {

@@ -4,6 +4,7 @@ import godmode.core.assembly.design.BusinessOperation;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.CodeFlow;
 import godmode.core.assembly.design.DeclaredFunction;
+import godmode.core.assembly.design.DeclaredPair;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.MessageChannel;
 import godmode.core.assembly.design.MutualExclusionGuard;
@@ -57,6 +58,11 @@ public sealed interface Rule {
   /** Judges each function that the design record names. */
   non-sealed interface OfFunction extends Rule {
     RuleOutcome judge(DeclaredFunction function, Design design);
+  }
+
+  /** Judges each pair of copies that the design record names. */
+  non-sealed interface OfPair extends Rule {
+    RuleOutcome judge(DeclaredPair pair, Design design);
   }
 
   /** Judges each path through the code. */

@@ -88,19 +88,29 @@ public final class PairWords {
    * The lasting harm of a pair that can disagree, as a clause in the users' terms where they are
    * known.
    */
-  public static String headline(Pair pair) {
+  public static String harm(Pair pair) {
     List<String> functions = pair.functions().stream().map(it -> '"' + it.label() + '"').toList();
     boolean isTraced = !functions.isEmpty() && pair.canDisagree().author() == Cell.Author.FILES;
     return (isTraced ? "after " + SharedPhrases.joined(functions, " or ") + ", " : "")
         + both(pair.copies())
         + " can disagree for good"
-        + pair.fact().map(it -> " about " + it).orElse("")
-        + caveat(pair.canDisagree())
-        + pair.note()
-            .filter(unused -> !pair.isAgentText(DeclaredPair.Field.NOTE))
-            .flatMap(unused -> note(pair))
-            .map(it -> ": " + it)
-            .orElse(how(pair));
+        + pair.fact()
+            .filter(unused -> !pair.isAgentText(DeclaredPair.Field.FACT))
+            .map(it -> " about " + it)
+            .orElse("")
+        + caveat(pair.canDisagree());
+  }
+
+  /**
+   * What follows the {@link #harm}: a colon and how it comes about, preferably in a person's words;
+   * may be empty.
+   */
+  public static String cause(Pair pair) {
+    return pair.note()
+        .filter(unused -> !pair.isAgentText(DeclaredPair.Field.NOTE))
+        .flatMap(unused -> note(pair))
+        .map(it -> ": " + it)
+        .orElse(how(pair));
   }
 
   public static String question(List<Pair> alike) {

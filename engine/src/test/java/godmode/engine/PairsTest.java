@@ -1,0 +1,216 @@
+package godmode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.judgment.promise.Requirements;
+import godmode.core.judgment.requirement.Requirement;
+import godmode.core.judgment.review.Review;
+import godmode.templates.ReviewHeadline;
+import godmode.templates.page.Line;
+import godmode.templates.page.Page;
+import godmode.templates.page.Section;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Facts that are kept twice, from the files and the answers to the page. */
+class PairsTest {
+  private static final String COMPOSE =
+      """
+      name: shop
+      services:
+        web:
+          build: ./web
+          ports: ["8080:8080"]
+          environment: {DATABASE_URL: "postgresql://db:5432/app", %s}
+        db: {image: "postgres:17"}
+      """;
+  private static final String WEB =
+      """
+      import os, flask, pika, psycopg2, pymongo, redis
+      app = flask.Flask(__name__)
+      db = psycopg2.connect(os.environ["DATABASE_URL"])
+      @app.post("/orders")
+      def order():
+      """;
+  private static final String INSERT =
+      "db.cursor().execute('INSERT INTO orders VALUES (1)')\ndb.commit()\n";
+
+  @TempDir private Path folder;
+
+  private Shop shop(String address, String services, String code) throws IOException {
+    return new Shop(folder)
+        .with("compose.yaml", COMPOSE.formatted(address) + services.indent(2))
+        .with("web/requirements.txt", "flask\npsycopg2\n")
+        .with("web/app.py", WEB + code.indent(4));
+  }
+
+  private Shop withRedis(String code) throws IOException {
+    return shop("REDIS_URL: 'redis://redis:6379'", "redis: {image: 'redis:7'}", code);
+  }
+
+  private Shop withMessages() throws IOException {
+    return shop(
+            "AMQP_URL: 'amqp://queue'",
+            """
+      queue: {image: "rabbitmq:4"}
+      parcels: {image: "mongo:7"}
+      shipping: {build: ./shipping, environment: {AMQP_URL: "amqp://queue", MONGO_URL: "mongodb://parcels/app"}}
+      """,
+            INSERT
+                + "pika.BlockingConnection().channel().basic_publish(exchange='', routing_key='orders', body='1')")
+        .with("shipping/requirements.txt", "pika\npymongo\n")
+        .with(
+            "shipping/main.py",
+            """
+      import os, pika, pymongo
+      parcels = pymongo.MongoClient(os.environ["MONGO_URL"])["app"]["parcels"]
+      def ship(channel, method, properties, body):
+          parcels.insert_one({"order": body})
+      pika.BlockingConnection().channel().basic_consume(queue="orders", on_message_callback=ship, auto_ack=True)
+      """);
+  }
+
+  private static Review review(Shop shop, String record) throws IOException {
+    return shop.with(".godmode/shop.design.yaml", "schema: 1\n" + record + "\n").session().review();
+  }
+
+  private static List<String> lines(Review review, Section.Kind kind) {
+    return Page.of(review, "").section(kind).lines().stream().map(Line::plain).toList();
+  }
+
+  private static List<String> table(Review review) {
+    return lines(review, Section.Kind.PAIRS);
+  }
+
+  @Test
+  void a_lost_message_between_two_stores_leads_the_page_if_they_must_agree() throws IOException {
+    Review review =
+        review(
+            withMessages(),
+            "functions: {checkout: {covers: [POST /orders]}}\npairs: {sync: {between: [parcels, db], fact: an order, may-disagree: false}}");
+    assertThat(table(review))
+        .containsExactly(
+            "an order: db and parcels, through queue | without parcels, \"checkout\" loses work (A) | parcels is written later (L) | yes: a message can be lost if shipping stops during the work (main.py:5) | no: they must agree in the end");
+    assertThat(lines(review, Section.Kind.LEAD).get(0))
+        .startsWith("After \"checkout\", db and parcels can disagree for good about an order");
+    assertThat(ReviewHeadline.of(review).pacelc()).isEqualTo("PA/EL");
+  }
+
+  @Test
+  void a_person_wins_over_the_code_and_the_table_says_that_they_differ() throws IOException {
+    Review review =
+        review(
+            withMessages(), "pairs: {db and parcels: {can-disagree: false, may-disagree: false}}");
+    assertThat(table(review).get(0)).contains("| no (the files say otherwise) |");
+    assertThat(Requirements.of(review))
+        .extracting(Requirement::status)
+        .containsExactly(Requirement.Status.MET);
+  }
+
+  @Test
+  void an_agent_replaces_no_traced_answer() throws IOException {
+    Review review = review(withMessages(), "");
+    Map<String, String> answer =
+        Map.of(
+            "pairs.db and parcels.agent.can-disagree",
+            "false",
+            "pairs.db and parcels.agent.cites",
+            "web/app.py:6");
+    assertThat(table(new Shop(folder).session(Optional.empty(), answer).review()))
+        .containsExactly(
+            table(review).get(0).replace(" (main.py:5)", " (an agent says otherwise) (main.py:5)"));
+  }
+
+  @Test
+  void a_redis_beside_a_database_is_a_question_until_it_is_rejected() throws IOException {
+    Review open = review(withRedis(INSERT), "pairs: {db and redis: {between: [db, redis]}}");
+    Review rejected =
+        review(withRedis(INSERT), "pairs: {db and redis: {rejected: true, may-disagree: false}}");
+    assertThat(table(open)).containsExactly("Is one fact kept twice in db and redis?");
+    assertThat(ReviewHeadline.of(open).cap()).isEqualTo("unknown");
+    assertThat(table(rejected))
+        .containsExactly(
+            "Nothing is kept twice, as far as these files and the design record show.");
+    assertThat(ReviewHeadline.of(rejected).cap()).isEqualTo("-");
+    assertThat(Requirements.of(rejected)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stops, accepts, stops (C), CP",
+    "degraded, refuses, continues (A), AP",
+    "wrong-answer, refuses, gives a wrong or empty answer (A), AP"
+  })
+  void the_grid_says_what_happens_when_cut_off(
+      String outcome, String contrary, String words, String cap) throws IOException {
+    Review review =
+        review(
+            withRedis(INSERT),
+            "functions: {buy: {covers: [web], without: {%s: [redis]}}}\npairs: {db and redis: {cut-off: %s, may-disagree: false}}"
+                .formatted(outcome, contrary));
+    assertThat(table(review))
+        .containsExactly(
+            "db and redis | without redis, \"buy\" "
+                + words
+                + " (another answer says otherwise) | ? | ? | they must agree in the end");
+    assertThat(ReviewHeadline.of(review).cap()).isEqualTo(cap);
+    assertThat(Requirements.of(review))
+        .extracting(Requirement::status)
+        .containsExactly(Requirement.Status.UNKNOWN);
+  }
+
+  @Test
+  void a_cache_that_is_filled_from_a_database_lags() throws IOException {
+    Shop shop =
+        withRedis(
+            "cache = redis.Redis()\ncache.get('a')\ndb.cursor().execute('SELECT 1 FROM a')\ncache.set('a', 1)");
+    assertThat(table(review(shop, "map: {redis: {role: cache}}")))
+        .singleElement()
+        .asString()
+        .endsWith("| reads redis first (L) | ? | not decided");
+  }
+
+  @Test
+  void two_writes_of_one_route_are_a_pair_but_prove_no_lasting_difference() throws IOException {
+    Shop shop =
+        shop(
+            "MONGO_URL: 'mongodb://docs/app'",
+            "docs: {image: 'mongo:7'}",
+            INSERT + "pymongo.MongoClient()['app']['orders'].insert_one({})");
+    assertThat(table(review(shop, "")))
+        .containsExactly(
+            "db and docs | without docs, \"POST /orders\" stops (C) | waits for each write (C) | ? | not decided");
+  }
+
+  @Test
+  void equal_clusters_share_a_row() throws IOException {
+    String cluster =
+        """
+      ---
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: %s}
+      spec: {instances: %d, storage: {size: 1Gi}}
+      """;
+    Shop shop =
+        new Shop(folder)
+            .with(
+                "db.yaml",
+                cluster.formatted("books", 3)
+                    + cluster.formatted("users", 3)
+                    + cluster.formatted("single", 1));
+    assertThat(table(shop.session().review()))
+        .singleElement()
+        .asString()
+        .containsSubsequence(
+            "the members of each of books and users |",
+            "(L) | yes: a failover can lose confirmed writes");
+  }
+}

@@ -1,0 +1,105 @@
+package godmode.interview;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.pair.Pair;
+import godmode.core.analysis.pair.PairAnswer;
+import godmode.core.analysis.pair.Pairs;
+import godmode.core.assembly.design.DeclaredPair.Field;
+import godmode.core.assembly.design.Design;
+import godmode.core.facts.vocabulary.EnumSpelling;
+import godmode.core.judgment.review.Review;
+import godmode.core.judgment.wording.PairWords;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The open questions about facts that are kept twice. None of them has to be answered. */
+public final class PairQuestions {
+  private PairQuestions() {}
+
+  /**
+   * The groups of alike pairs for which nobody has said what is wanted. Only a person's rejection
+   * ends the question.
+   */
+  public static List<List<Pair>> undecided(Design design) {
+    return Pairs.alike(
+        Pairs.of(design).all().stream()
+            .filter(
+                it ->
+                    it.mayDisagree().isEmpty()
+                        && (it.exists().value() || it.exists().author() == Cell.Author.AGENT))
+            .toList());
+  }
+
+  /** The questions field by field, for an answers file. */
+  public static List<Question> open(Review review) {
+    QuestionContext context = new QuestionContext(review, path -> false);
+    return undecided(context.design()).stream().map(it -> question(context, it)).toList();
+  }
+
+  /**
+   * What happens when cut off, what happens normally, and whether the copies can disagree for good.
+   */
+  public static List<String> today(Pair pair) {
+    return List.of(
+        sentence("When cut off: " + PairWords.cutOff(pair), pair.cutOff()),
+        sentence("Normally: " + PairWords.normally(pair), pair.normally()),
+        sentence("Can disagree for good: " + PairWords.canDisagree(pair), pair.canDisagree()));
+  }
+
+  public static String subject(List<Pair> alike) {
+    Pair pair = alike.get(0);
+    if (!pair.isEstablished()) {
+      return PairWords.question(alike) + " This is a guess: " + pair.exists().detail() + ".";
+    }
+    return (pair.exists().value() ? "Kept twice: " : "Nothing is kept twice in ")
+        + pair.fact().map(it -> it + ", in ").orElse("")
+        + PairWords.copies(alike)
+        + PairWords.caveat(pair.exists())
+        + ".";
+  }
+
+  private static String sentence(String text, PairAnswer<?> answer) {
+    return answer.isEstablished()
+        ? text
+            + PairWords.caveat(answer)
+            + answer.evidence().stream().findFirst().map(it -> " (" + it + ")").orElse("")
+            + "."
+        : text + "? (a guess)";
+  }
+
+  private static Question question(QuestionContext context, List<Pair> alike) {
+    Pair pair = alike.get(0);
+    List<String> today = today(pair);
+    List<QuestionField> fields =
+        Stream.of(
+                field(context, alike, Field.REJECTED, "Is this no pair at all?")
+                    .of(PairChoices.REJECTED)
+                    .like("false"),
+                field(context, alike, Field.FACT, "What is kept twice?").like("an order"),
+                field(context, alike, Field.CUT_OFF, today.get(0))
+                    .of(PairChoices.CUT_OFF)
+                    .like(EnumSpelling.of(pair.cutOff().value())),
+                field(context, alike, Field.NORMALLY, today.get(1))
+                    .of(PairChoices.NORMALLY)
+                    .like(EnumSpelling.of(pair.normally().value())),
+                field(context, alike, Field.CAN_DISAGREE, today.get(2))
+                    .of(PairChoices.CAN_DISAGREE)
+                    .like(pair.canDisagree().value().toString()),
+                field(context, alike, Field.MAY_DISAGREE, "Is that what you want?")
+                    .of(PairChoices.MAY_DISAGREE))
+            .map(QuestionContext.Draft::make)
+            .toList();
+    return context.question(
+        "pair " + pair.name(), QuestionTopic.PAIRS, subject(alike), List.of(), List.of(), fields);
+  }
+
+  private static QuestionContext.Draft field(
+      QuestionContext context, List<Pair> alike, Field field, String sentence) {
+    return context
+        .field(
+            alike.stream().map(it -> field.path(it.name())).toList(),
+            EnumSpelling.of(field),
+            sentence)
+        .role(QuestionField.Role.OPTIONAL);
+  }
+}
