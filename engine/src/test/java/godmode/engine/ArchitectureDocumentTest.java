@@ -7,8 +7,10 @@ import godmode.core.judgment.report.ReviewSection;
 import godmode.core.judgment.review.ChecklistRow;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.review.Verdict;
+import godmode.templates.document.Document;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.document.Documents;
+import godmode.templates.document.OptionalDocument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -309,5 +311,42 @@ class ArchitectureDocumentTest {
     assertThat(document(new Shop(folder).with("main.tf", resources)))
         .contains("### orders", "aws rds reboot-db-instance", "data of the application: alarms.")
         .doesNotContain("### alarms", "docker");
+  }
+
+  @Test
+  void what_another_document_says_is_linked_and_not_repeated() throws IOException {
+    List<Document> documents =
+        Documents.of(
+            library(LIBRARY)
+                .session(
+                    "data.records.rpo",
+                    "0s",
+                    "consensus.protocol",
+                    "raft",
+                    "consensus.because",
+                    "we know it",
+                    "sharding.strategy",
+                    "none")
+                .review(),
+            new DocumentRequest(
+                "docs",
+                List.of(
+                    ReviewSection.LEADER,
+                    ReviewSection.CAP,
+                    ReviewSection.PARTITION,
+                    ReviewSection.SHARD),
+                Set.of(OptionalDocument.DECISIONS)),
+            path -> Optional.empty());
+
+    for (String text :
+        List.of("we know it", "Not sharded", "## Suggested experiments", "copy a dump")) {
+      assertThat(documents).as(text).filteredOn(it -> it.text().contains(text)).hasSize(1);
+    }
+    assertThat(documents.stream().map(Document::path).filter(it -> it.contains("decisions/")))
+        .singleElement()
+        .asString()
+        .endsWith("-consensus.md");
+    assertThat(documents.get(0).text())
+        .contains("-consensus.md)", "-sharding.md)", "-partition-plan.md)", "#fix-in-this-order)");
   }
 }

@@ -7,7 +7,14 @@ import godmode.core.judgment.risk.Risk;
 import godmode.templates.RequirementRow;
 import godmode.templates.diagram.ContainerView;
 import godmode.templates.failures.ShownSystem;
+import godmode.templates.page.Line;
+import godmode.templates.page.LineId;
+import godmode.templates.page.Page;
+import godmode.templates.page.Section;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The data that the architecture document prints: the details behind the CAP analysis, for the same
@@ -15,6 +22,7 @@ import java.util.List;
  *
  * @param head the heading that all documents share
  * @param hasPage whether the CAP analysis is written too
+ * @param hasPlan whether the partition plan, which then has the experiments, is written too
  * @param deployment the summary line of the described deployment
  * @param about the descriptions of the system's context
  * @param picture the diagram of all components; for a large system, the diagram of its parts
@@ -38,6 +46,7 @@ import java.util.List;
 public record ArchitectureDocumentModel(
     DocumentInputs.Heading head,
     boolean hasPage,
+    boolean hasPlan,
     DeploymentLine deployment,
     List<SystemContext> about,
     ContainerView.Diagram picture,
@@ -69,9 +78,25 @@ public record ArchitectureDocumentModel(
     List<RequirementRow> requirements = RequirementRow.of(deploymentReview);
     List<ContainerView.Diagram> pictures = ContainerView.of(deploymentReview.topology());
     FailureModes failures = new FailureModes(deploymentReview, pathToRoot);
+    List<LineId> fixesOnPage = fixesOnPage(inputs);
+    List<RankedRisk> listed = new ArrayList<>();
+    Map<Risk, String> references = new LinkedHashMap<>();
+    for (Risk risk : risks) {
+      int number = fixesOnPage.indexOf(LineId.Kind.RISK.of(risk.id())) + 1;
+      // The page has no room for steps and alternatives.
+      if (number == 0 || !risk.fix().steps().isEmpty() || !risk.fix().alternatives().isEmpty()) {
+        listed.add(RankedRisk.of(risk, number, pathToRoot));
+      }
+      references.put(
+          risk,
+          number == 0
+              ? "See risk " + listed.size() + "."
+              : "See fix " + number + " of the summary.");
+    }
     return new ArchitectureDocumentModel(
         inputs.heading(),
-        inputs.written().contains(Document.Kind.CAP_ANALYSIS),
+        inputs.has(Document.Kind.CAP_ANALYSIS),
+        inputs.has(Document.Kind.PARTITION_PLAN),
         DeploymentLine.of(fullReview, design, design),
         SystemContext.of(deploymentReview),
         pictures.get(0),
@@ -79,9 +104,9 @@ public record ArchitectureDocumentModel(
         SystemTables.components(deploymentReview, pathToRoot),
         requirements.stream()
             .filter(row -> row.isStated() || row.first().status().isGap())
-            .map(row -> RequirementLine.of(row, risks, pathToRoot))
+            .map(row -> RequirementLine.of(row, references, pathToRoot))
             .toList(),
-        risks.stream().map(risk -> RankedRisk.of(risk, pathToRoot)).toList(),
+        listed,
         inputs.concerns(
             deploymentReview,
             finding ->
@@ -94,7 +119,7 @@ public record ArchitectureDocumentModel(
         SystemTables.plannedSettings(deploymentReview),
         SystemTables.backups(shown.analysis().recovery(), pathToRoot),
         SystemTables.messages(shown.deliveries(), pathToRoot),
-        DecisionRows.of(deploymentReview, pathToRoot),
+        DecisionRows.of(deploymentReview, inputs),
         ExperimentTables.of(inputs),
         fullReview.designs().stream()
             // Each deployment has its own environment, so this leaves out the described one.
@@ -103,5 +128,13 @@ public record ArchitectureDocumentModel(
             .toList(),
         SharedPhrases.some(failures.omitted(), OMITTED_SHOWN),
         fullReview.topology().unread().size());
+  }
+
+  private static List<LineId> fixesOnPage(DocumentInputs inputs) {
+    return inputs.has(Document.Kind.CAP_ANALYSIS)
+        ? Page.of(inputs.review(), inputs.up()).section(Section.Kind.FIXES).lines().stream()
+            .map(Line::id)
+            .toList()
+        : List.of();
   }
 }

@@ -72,18 +72,8 @@ public record Decision(
    */
   public record RuleRow(String rule, String on, String now) {}
 
-  /** Whether people made it. */
-  public boolean isMade() {
-    return status != Status.PROPOSED;
-  }
-
   /** Whether people made it and said why, which a page of its own needs. */
   boolean isReasoned() {
     return status == Status.ACCEPTED && !because.isBlank();
-  }
-
-  /** Whether it is only a proposal that nobody changed. */
-  boolean isUntouched() {
-    return status == Status.DEFAULTED;
   }
 }

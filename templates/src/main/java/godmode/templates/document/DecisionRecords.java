@@ -11,7 +11,7 @@ import java.util.Optional;
 final class DecisionRecords {
   private static final FreemarkerTemplateLoader TEMPLATES =
       new FreemarkerTemplateLoader(Document.class, EscapingFormat.MARKDOWN);
-  private static final String FOLDER = "decisions/";
+  static final String FOLDER = "decisions/";
 
   private DecisionRecords() {}
 

@@ -10,6 +10,7 @@ import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.wording.GuaranteePhrases;
 import godmode.templates.DataClass;
+import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.document.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,33 +27,63 @@ final class DecisionRows {
   private static final List<String> DATA_FIELDS =
       List.of("partition", "reads", "survives", "rpo", "disposable");
 
+  private final DocumentInputs inputs;
   private final Review review;
   private final DeclaredValues declared;
   private final String pathToRoot;
   private final Table table = Table.of("about", "decision", "reason");
 
-  private DecisionRows(Review review, String pathToRoot) {
+  private DecisionRows(Review review, DocumentInputs inputs) {
     this.review = review;
     this.declared = review.declared();
-    this.pathToRoot = pathToRoot;
+    this.inputs = inputs;
+    this.pathToRoot = inputs.up();
   }
 
-  static Table of(Review review, String pathToRoot) {
-    DecisionRows decisions = new DecisionRows(review, pathToRoot);
+  static Table of(Review review, DocumentInputs inputs) {
+    DecisionRows decisions = new DecisionRows(review, inputs);
     DataClass.of(review).forEach(decisions::addDataRow);
     review.design().operations().forEach(decisions::addOperationRow);
-    Decisions.of(review, pathToRoot).stream()
-        // The table lists only what people decided themselves, neither proposals nor proposals
-        // accepted without a reason. Decisions about data already have their more detailed rows.
-        .filter(it -> it.isMade() && !it.isUntouched() && !Decisions.isAboutData(it))
-        .forEach(
-            decision ->
-                decisions.table.row(
-                    Cell.linked(decision.title(), decision.at()),
-                    decision.chosen() + ".",
-                    decision.because()));
+    Decisions.of(review, inputs.up()).forEach(decisions::addDecisionRow);
     review.declared().keys("map").forEach(decisions::addCorrectionRow);
     return decisions.table;
+  }
+
+  /** A decision that another document holds gets only a link. */
+  private void addDecisionRow(Decision decision) {
+    String slug = decision.slug();
+    if (decision.status() != Decision.Status.ACCEPTED) {
+      return;
+    }
+    if (inputs.decisionPages().contains(slug)) {
+      addLink(decision, "its own page", DecisionRecords.FOLDER, slug);
+    } else if (slug.equals(Decisions.SHARDING) && inputs.has(Document.Kind.SHARDING)) {
+      addLink(decision, "the sharding document", "", Document.Kind.SHARDING.word());
+    } else if (slug.equals(Decisions.SURVIVAL)
+        && inputs.has(Document.Kind.CAP_ANALYSIS)
+        && isStated("survives.failures")
+        && decision.because().isEmpty()) {
+      addLink(decision, "the summary", "", Document.Kind.CAP_ANALYSIS.word());
+    } else if (!Decisions.isAboutData(decision)) {
+      table.row(
+          Cell.linked(decision.title(), decision.at()),
+          decision.chosen() + ".",
+          decision.because());
+    }
+  }
+
+  private void addLink(Decision decision, String title, String folder, String suffix) {
+    String href =
+        folder + inputs.heading().link() + "-" + UntrustedTextEscaper.link(suffix) + ".md";
+    table.row(
+        List.of(
+            Cell.linked(decision.title(), decision.at()),
+            new Cell("See " + title + ".", href, /* isCode= */ false),
+            Cell.of("")));
+  }
+
+  private boolean isStated(String path) {
+    return declared.has(path) && DecisionOrigin.of(declared, path) != DecisionOrigin.PROPOSAL;
   }
 
   /** Adds the row of a class of data, which is a named group of stores with the same guarantees. */
@@ -60,8 +91,11 @@ final class DecisionRows {
     String path = DesignRecordKey.of("data.*.", data.name());
     List<String> parts = new ArrayList<>();
     GuaranteePhrases phrases = new GuaranteePhrases(data.guarantee());
+    // The CAP analysis has the reason, and all decisions but those on reads and conflicts.
+    boolean isOnPage = inputs.has(Document.Kind.CAP_ANALYSIS) && !data.stores().isEmpty();
     // cap() is CP or AP. It is empty for a single copy, which a partition cannot split.
-    boolean hasPartitionDecision = data.cap().isPresent() && declared.has(path + "partition");
+    boolean hasPartitionDecision =
+        data.cap().isPresent() && isStated(path + "partition") && !isOnPage;
     if (hasPartitionDecision) {
       parts.add(phrases.choice() + ": " + phrases.partitioned());
     }
@@ -70,12 +104,26 @@ final class DecisionRows {
             .flatMap(it -> TableCells.cluster(review, it).stream())
             .anyMatch(store -> store.type() == ComponentType.BROKER);
     // The freshness of reads means nothing for a message broker.
-    if (declared.has(path + "reads") && !isBroker) {
+    if (isStated(path + "reads") && !isBroker) {
       parts.add("reads " + phrases.reads());
     }
     if (!phrases.conflicts().isEmpty()) {
       parts.add("in a conflict, " + phrases.conflicts());
     }
+    if (!isOnPage) {
+      addTolerances(path, parts);
+    }
+    // Data that no store holds yet is shown under its own name.
+    String name =
+        data.stores().isEmpty() ? data.name() : SharedPhrases.some(data.stores(), STORES_SHOWN);
+    addRow(
+        name,
+        parts,
+        isOnPage ? "" : data.because(),
+        DATA_FIELDS.stream().map(it -> path + it).toList());
+  }
+
+  private void addTolerances(String path, List<String> parts) {
     declared
         .text(path + "survives")
         .map(
@@ -97,10 +145,6 @@ final class DecisionRows {
         .text(path + "disposable")
         .filter("true"::equals)
         .ifPresent(it -> parts.add("all data may be lost"));
-    String name =
-        // Data that no store holds yet is shown under its own name.
-        data.stores().isEmpty() ? data.name() : SharedPhrases.some(data.stores(), STORES_SHOWN);
-    addRow(name, parts, data.because(), DATA_FIELDS.stream().map(it -> path + it).toList());
   }
 
   private void addOperationRow(BusinessOperation operation) {
@@ -108,6 +152,7 @@ final class DecisionRows {
     List<String> parts = new ArrayList<>();
     declared
         .text(path + "consistency")
+        .filter(unused -> isStated(path + "consistency"))
         .ifPresent(level -> parts.add("needs " + level + " consistency"));
     declared
         .text(path + "duplicates")

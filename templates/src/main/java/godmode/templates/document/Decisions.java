@@ -30,6 +30,9 @@ import java.util.TreeSet;
  * follow from them. A guard is a lock, a leader election or a scheduled job.
  */
 final class Decisions {
+  static final String SURVIVAL = "survival";
+  static final String SHARDING = "sharding";
+
   private static final String DATA_SLUG_PREFIX = "cap-";
   private static final Set<String> GUARD_TOPICS = Set.of("locks", "leaders");
 
@@ -82,7 +85,7 @@ final class Decisions {
     for (DataClass data : DataClass.of(review)) {
       consistencyDecision(data).ifPresent(decisions::add);
     }
-    recordedDecision("survival", "Tolerated failures", "survives", phrases.survival())
+    recordedDecision(SURVIVAL, "Tolerated failures", "survives", phrases.survival())
         .ifPresent(decisions::add);
     // The arguments are the slug, the title, the path in the design record, and the chosen option.
     recordedDecision(
@@ -232,7 +235,7 @@ final class Decisions {
         recommendations.stream()
             .filter(recommendation -> recommendation.topic().equals("sharding"))
             .findFirst();
-    return recordedDecision("sharding", "Sharding", "sharding", phrases.sharding())
+    return recordedDecision(SHARDING, "Sharding", "sharding", phrases.sharding())
         .map(it -> withRules(it, List.of(), ChecklistItem.SHARDING_KEY))
         .map(
             decision ->

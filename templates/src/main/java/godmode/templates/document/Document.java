@@ -74,14 +74,21 @@ public record Document(String path, String text) {
      *
      * @param folder where it lives, relative to the reviewed directory
      * @param written the kinds of document that the folder will have
+     * @param decisionPages the slugs of the decisions that will have a page of their own
      * @param existing the text that is there now, whose kept regions are carried over
      */
-    Document render(Review review, String folder, Set<Kind> written, Optional<String> existing) {
+    Document render(
+        Review review,
+        String folder,
+        Set<Kind> written,
+        Set<String> decisionPages,
+        Optional<String> existing) {
       String path = Documents.path(review.system(), this, folder);
       String pathToRoot = "../".repeat((int) path.chars().filter(c -> c == '/').count());
       String renderedText =
           TEMPLATES.render(
-              word + ".ftl", templateModel(new DocumentInputs(review, this, pathToRoot, written)));
+              word + ".ftl",
+              templateModel(new DocumentInputs(review, this, pathToRoot, written, decisionPages)));
       return new Document(
           path,
           existing

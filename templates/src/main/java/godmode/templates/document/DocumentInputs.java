@@ -14,10 +14,21 @@ import java.util.function.Predicate;
  * @param kind the document that is being rendered
  * @param up the relative path from the document to the reviewed directory, such as {@code ../../}
  * @param written the kinds of document that the folder will have
+ * @param decisionPages the slugs of the decisions that will have a page of their own
  */
-record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document.Kind> written) {
+record DocumentInputs(
+    Review review,
+    Document.Kind kind,
+    String up,
+    Set<Document.Kind> written,
+    Set<String> decisionPages) {
   DeclaredValueRows declared() {
     return new DeclaredValueRows(review, up);
+  }
+
+  /** Whether a document will exist, so that this one can link to it and need not repeat it. */
+  boolean has(Document.Kind other) {
+    return written.contains(other);
   }
 
   Heading heading() {
@@ -33,8 +44,7 @@ record DocumentInputs(Review review, Document.Kind kind, String up, Set<Document
    * the architecture document is written, because it lists them all.
    */
   Concerns concerns() {
-    List<ChecklistItem> items =
-        written.contains(Document.Kind.ARCHITECTURE) ? List.of() : kind.items();
+    List<ChecklistItem> items = has(Document.Kind.ARCHITECTURE) ? List.of() : kind.items();
     RiskRows risks = new RiskRows(review, finding -> items.contains(finding.item()), up);
     return new Concerns(
         risks.risks(),

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Renders the documents, decision records and experiment scripts of a session. */
 public final class Documents {
@@ -38,8 +40,10 @@ public final class Documents {
   public static List<Document> of(
       Review review, DocumentRequest request, Function<String, Optional<String>> existingText) {
     Documents renderer = new Documents(review, request, existingText);
-    renderer.addMainDocuments();
-    renderer.addDecisionRecords();
+    List<DecisionRecords.Page> pages = renderer.decisionPages();
+    renderer.addMainDocuments(
+        pages.stream().map(it -> it.decision().slug()).collect(Collectors.toSet()));
+    pages.forEach(page -> renderer.documents.add(page.render(existingText.apply(page.path()))));
     renderer.addExperimentScripts();
     return renderer.documents.stream().map(DocumentFormat::marked).toList();
   }
@@ -69,7 +73,7 @@ public final class Documents {
         .toList();
   }
 
-  private void addMainDocuments() {
+  private void addMainDocuments(Set<String> decisionPages) {
     Map<Kind, Optional<String>> existingTextByKind = new LinkedHashMap<>();
     for (Kind kind : Kind.values()) {
       Optional<String> text = existingText.apply(path(review.system(), kind, request.folder()));
@@ -80,18 +84,18 @@ public final class Documents {
     existingTextByKind.forEach(
         (kind, text) ->
             documents.add(
-                kind.render(review, request.folder(), existingTextByKind.keySet(), text)));
+                kind.render(
+                    review, request.folder(), existingTextByKind.keySet(), decisionPages, text)));
   }
 
-  private void addDecisionRecords() {
-    for (DecisionRecords.Page page : DecisionRecords.of(review, request.folder())) {
-      Optional<String> text = existingText.apply(page.path());
-      // An existing page may hold notes, so it is kept up to date even without a reason.
-      if (text.isPresent()
-          || (request.wants(OptionalDocument.DECISIONS) && page.decision().isReasoned())) {
-        documents.add(page.render(text));
-      }
-    }
+  /** An existing page may hold notes, so it is kept up to date even without a reason. */
+  private List<DecisionRecords.Page> decisionPages() {
+    return DecisionRecords.of(review, request.folder()).stream()
+        .filter(
+            page ->
+                existingText.apply(page.path()).isPresent()
+                    || (request.wants(OptionalDocument.DECISIONS) && page.decision().isReasoned()))
+        .toList();
   }
 
   /** The script names its manifests, so they are written together. */

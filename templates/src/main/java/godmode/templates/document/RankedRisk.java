@@ -7,6 +7,7 @@ import java.util.List;
 /**
  * A risk with its whole fix.
  *
+ * @param fixOnPage its number among the fixes of the CAP analysis; 0 if it is not there
  * @param message a sentence without its full stop
  * @param at links to the lines that cause the risk
  * @param action the recommended change
@@ -14,11 +15,17 @@ import java.util.List;
  * @param alternatives sentences about other solutions; may be empty
  */
 public record RankedRisk(
-    String message, List<EvidenceLink> at, String action, List<String> steps, String alternatives) {
+    int fixOnPage,
+    String message,
+    List<EvidenceLink> at,
+    String action,
+    List<String> steps,
+    String alternatives) {
 
-  static RankedRisk of(Risk risk, String pathToRoot) {
+  static RankedRisk of(Risk risk, int fixOnPage, String pathToRoot) {
     Fix fix = risk.fix();
     return new RankedRisk(
+        fixOnPage,
         risk.message(),
         EvidenceLink.of(risk.evidence(), pathToRoot),
         RiskRows.plain(fix.action()),

@@ -5,7 +5,7 @@ import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.risk.Risk;
 import godmode.templates.RequirementRow;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
 
 /**
  * A row in the table of requirements.
@@ -28,12 +28,11 @@ public record RequirementLine(
     String change) {
 
   /**
-   * Builds a row. If one of the document's {@code risks} has the same fix, the row refers to it
-   * instead of repeating the fix.
+   * Builds a row. If a risk has the same fix, the row refers to it instead of repeating the fix.
+   *
+   * @param references the sentence that leads to each risk
    */
-  static RequirementLine of(RequirementRow row, List<Risk> risks, String pathToRoot) {
-    // A row merges requirements that differ only in their subject; the first stands for all. Its
-    // promise is the value that the design record demands.
+  static RequirementLine of(RequirementRow row, Map<Risk, String> references, String pathToRoot) {
     List<SourceLocation> promiseLocations = EvidenceLink.places(row.first().promise().origins());
     return new RequirementLine(
         row.first().status().word(),
@@ -42,9 +41,9 @@ public record RequirementLine(
         Table.Cell.linked(row.source().words(), EvidenceLink.first(promiseLocations, pathToRoot)),
         row.have(),
         EvidenceLink.of(row.evidence(), pathToRoot),
-        IntStream.range(0, risks.size())
-            .filter(i -> hasChange(risks.get(i), row))
-            .mapToObj(i -> "See risk " + (i + 1) + ".")
+        references.entrySet().stream()
+            .filter(it -> hasChange(it.getKey(), row))
+            .map(Map.Entry::getValue)
             .findFirst()
             .orElse(row.change()));
   }

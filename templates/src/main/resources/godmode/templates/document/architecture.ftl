@@ -34,11 +34,11 @@ Dotted arrows are asynchronous.
 </#if>
 <#if it.risks?has_content>
 
-## Risks
+## <#if it.hasPage()>Further risks, and details of the fixes<#else>Risks</#if>
 
 <#list it.risks as r>
 <#assign indent = ""?left_pad(r?counter?c?length + 2)>
-${r?counter?c}. **${r.message}**<@cited r.at/>. ${r.action}<#if r.alternatives?has_content> ${r.alternatives}</#if><#if r.steps?size == 1> On a running system: ${r.steps[0]}<#elseif r.steps?has_content> On a running system:</#if>
+${r?counter?c}. <#if r.fixOnPage == 0>**${r.message}**<@cited r.at/>. ${r.action}<#else>**[Fix ${r.fixOnPage} of the summary](${it.head.link?no_esc}-cap-analysis.md#fix-in-this-order)**<@cited r.at/>.</#if><#if r.alternatives?has_content> ${r.alternatives}</#if><#if r.steps?size == 1> On a running system: ${r.steps[0]}<#elseif r.steps?has_content> On a running system:</#if>
 <#if r.steps?size gt 1>
 <#list r.steps as step>
 ${indent}${step?counter?c}. ${step}
@@ -91,7 +91,12 @@ godmode could not determine how <#if group.components?size gt 1>they are<#else>i
 <@p.section "Backups" it.backups/>
 <@p.section "Message paths" it.messages/>
 <@p.section "Decisions" it.decisions/>
+<#if it.hasPlan()>
+
+The [partition plan](${it.head.link?no_esc}-partition-plan.md) has the experiments.
+<#else>
 <@p.experiments it.experiments/>
+</#if>
 <@p.open it.concerns/>
 <#if it.others?has_content>
 

@@ -150,7 +150,10 @@ class DocumentsTest {
 
   @Test
   void links_lead_from_the_folder_to_the_root() {
-    assertThat(Document.Kind.SHARDING.render(Shop.review(), ".", Set.of(), Optional.empty()).text())
+    assertThat(
+            Document.Kind.SHARDING
+                .render(Shop.review(), ".", Set.of(), Set.of(), Optional.empty())
+                .text())
         .contains("(kafka/topics.yml#L3)");
     assertThat(all(Shop.review()).get(3).text()).contains("(../../kafka/topics.yml#L3)");
   }

@@ -11,7 +11,11 @@ class ShardingTest {
   private static String document(String... declared) {
     return Document.Kind.SHARDING
         .render(
-            Shop.declaring(declared), "docs", Set.of(Document.Kind.ARCHITECTURE), Optional.empty())
+            Shop.declaring(declared),
+            "docs",
+            Set.of(Document.Kind.ARCHITECTURE),
+            Set.of(),
+            Optional.empty())
         .text();
   }
 
