@@ -3,6 +3,7 @@ package godmode.cli;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.report.ReviewSection;
 import godmode.engine.interview.Interview;
+import godmode.engine.interview.PageEditor;
 import godmode.engine.interview.SessionDraft;
 import godmode.engine.interview.TopologyCorrectionEditor;
 import godmode.engine.session.Session;
@@ -117,12 +118,15 @@ final class InteractiveSession {
         interview.confirmMap(terminalAnswers, answerOptions.isRestarted());
       }
       interview.run(terminalAnswers);
-      // The CAP page lists the fixes that the person may reject. It is written only if its section
+      // The CAP page is written only if its section
       // runs and the behavior in a network partition is decided.
       if ((sections.isEmpty() || sections.contains(ReviewSection.CAP))
           && !interview.isGateClosed()) {
         terminalAnswers.confirmPairs();
-        terminalAnswers.confirmFixes();
+        if (!terminalAnswers.confirmPage(new PageEditor(session, onAnswer)) && !isDryRun) {
+          terminalAnswers.remark(
+              "You have not seen all of the page that is written now. Read it before you commit it, or go through it with 'godmode distributed --cap --restart', which keeps your answers.");
+        }
       }
       // Only a whole review covers every aspect of the design, so only it ends with their status.
       if (sections.isEmpty()) {

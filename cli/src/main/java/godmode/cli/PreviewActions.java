@@ -15,13 +15,8 @@ import java.util.function.Consumer;
  * the person.
  *
  * @param openGrid lets the person correct the cells behind a row or an arrow
- * @param openPair lets the person correct the pair behind a line
  */
-record PreviewActions(
-    PageEditor editor,
-    CorrectionDialog dialog,
-    Consumer<Entry> openGrid,
-    Consumer<Entry> openPair) {
+record PreviewActions(PageEditor editor, CorrectionDialog dialog, Consumer<Entry> openGrid) {
   private static final String UNCHANGED = "Nothing was changed.";
 
   String strike(Entry entry) {
@@ -68,7 +63,11 @@ record PreviewActions(
     if (correction.takesWords()) {
       return reword(entry, correction);
     }
-    (correction == Correction.IN_GRID ? openGrid : openPair).accept(entry);
+    if (correction == Correction.IN_GRID) {
+      openGrid.accept(entry);
+    } else {
+      new PairPrompts(editor.pairs(), dialog).ask(entry.subject());
+    }
     return "The page follows your answers.";
   }
 

@@ -4,6 +4,7 @@ import godmode.cli.screen.FullScreen;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.review.Review;
+import godmode.engine.interview.PageEditor;
 import godmode.engine.interview.TopologyCorrectionEditor;
 import godmode.interview.AnswerSource;
 import godmode.interview.AnswerSource.Progress;
@@ -11,6 +12,8 @@ import godmode.interview.DesignAspectStatuses;
 import godmode.interview.Question;
 import godmode.interview.Reply;
 import godmode.interview.advice.Recommendation;
+import godmode.templates.page.LineId;
+import godmode.templates.page.PagePreview;
 import godmode.templates.text.AnswerOptionsText;
 import godmode.templates.text.QuestionText;
 import java.io.IOException;
@@ -175,10 +178,26 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     }
   }
 
-  /** Lets the person reject fixes before the page is written. */
-  void confirmFixes() {
-    if (mapEditor.isPresent() && !isFinished) {
-      new RiskPrompts(mapEditor.get().risks(), dialog()).confirm();
+  /** Lets the person edit the page before it is written, and returns whether they saw all of it. */
+  boolean confirmPage(PageEditor editor) {
+    if (isFinished) {
+      return false;
+    }
+    PreviewActions actions = new PreviewActions(editor, dialog(), it -> correctCells(editor, it));
+    if (hasFullScreen()) {
+      return new PreviewScreen(actions).confirm(this) == 0;
+    }
+    new PreviewPrompts(actions).confirm();
+    return true;
+  }
+
+  private void correctCells(PageEditor editor, PagePreview.Entry entry) {
+    if (entry.is(LineId.Kind.OUTAGE)) {
+      new CellPrompts(editor.cells(), dialog()).correct(entry.subject());
+    } else {
+      mapEditor.ifPresentOrElse(
+          it -> new TopologyCorrectionPrompts(it, prompt, request, this::print).confirm(false),
+          () -> remark("The arrows of a plan follow 'services' in its design record."));
     }
   }
 

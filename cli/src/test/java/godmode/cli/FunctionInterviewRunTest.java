@@ -75,11 +75,11 @@ class FunctionInterviewRunTest {
 
     assertThat(ran.everything())
         .containsSubsequence(
-            "The page will list these fixes",
-            "'9' names none of these fixes",
-            "Recorded that fix 1 does not apply");
+            "The page will say this",
+            "'9' names none of these lines",
+            "Recorded that the risk does not apply");
     assertThat(shop.text(RECORD)).containsSubsequence("dismissed:", "because: the host takes care");
-    String fix = first.split("these fixes\\s+1 ", 2)[1].lines().findFirst().orElseThrow();
+    String fix = first.split("in this order\\s+1 ", 2)[1].lines().findFirst().orElseThrow();
     assertThat(typing(ENTERS, shop, "--restart").everything()).doesNotContain("  1 " + fix);
   }
 
@@ -158,7 +158,7 @@ class FunctionInterviewRunTest {
 
     TypedSession ran = typing(ENTERS, shop);
 
-    assertThat(ran.everything().split("The page will list", 2)[0])
+    assertThat(ran.everything().split("The page will say", 2)[0])
         .containsOnlyOnce("No backup of db")
         .containsOnlyOnce("] What happens to ");
     assertThat(shop.text(RECORD)).contains("functions:").doesNotContain("backup", "needs:");

@@ -38,6 +38,14 @@ public final class PageEditor {
     return PagePreview.of(session.review()).entries();
   }
 
+  public GridEditor cells() {
+    return new GridEditor(session, saveDraft);
+  }
+
+  public PairEditor pairs() {
+    return new PairEditor(session, saveDraft);
+  }
+
   /** What people have written for an entry so far. */
   public PageEdit edit(Entry entry) {
     return PageEdit.of(declared(), section(entry), key(entry));
@@ -142,6 +150,6 @@ public final class PageEditor {
   }
 
   private Optional<String> record(Map<String, String> values) {
-    return new GridEditor(session, saveDraft).record(values);
+    return cells().record(values);
   }
 }

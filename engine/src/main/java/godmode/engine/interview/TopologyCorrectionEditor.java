@@ -52,11 +52,6 @@ public final class TopologyCorrectionEditor {
     return new PairEditor(session, saveDraft);
   }
 
-  /** Dismisses risks that do not apply. */
-  public RiskEditor risks() {
-    return new RiskEditor(session, saveDraft);
-  }
-
   /** The stores on the map that a text can mean. */
   public List<ReviewedStore> stores(String text) {
     List<String> ids = functions().components(text);

@@ -60,9 +60,13 @@ final class PageEdits {
         });
   }
 
-  /** What the page prints of a reworded section. */
+  /** What the page prints of a reworded section. People's own risks always fit. */
   Section printed(Section section) {
-    return section.with(section.lines().stream().filter(it -> !isStruck(it.id()))).shortened();
+    Section kept = section.with(section.lines().stream().filter(it -> !isStruck(it.id())));
+    List<Line> fitting = kept.shortened().lines();
+    return kept.with(
+        kept.lines().stream()
+            .filter(it -> fitting.contains(it) || it.id().kind() == LineId.Kind.OWN_RISK));
   }
 
   boolean isStruck(LineId id) {

@@ -1,0 +1,162 @@
+package godmode.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PreviewRunTest {
+  private static final String RECORD = ".godmode/shop.design.yaml";
+  private static final String PAGE = "docs/distributed/shop-cap-analysis.md";
+  private static final String COMPOSE =
+      """
+      services:
+        api:
+          image: acme/api:1
+          ports: ["80:80"]
+          environment: {DATABASE_URL: "postgres://db/shop"}
+        db: {image: "postgres:17"}
+      """;
+
+  @TempDir private Path folder;
+  private Repository shop;
+  private String original;
+
+  @BeforeEach
+  void answerAllQuestions() throws IOException {
+    shop =
+        new Repository(folder.resolve("shop"))
+            .with("compose.yaml", COMPOSE)
+            .with(
+                RECORD,
+                """
+        schema: 1
+        functions:
+          order: {covers: [api], on-failure: keeps-working, without: {stops: [db]}}
+        """);
+    TypedSession.on("dumb", "\n".repeat(12), shop, "--cap");
+    original = shop.text(PAGE);
+  }
+
+  /**
+   * Passes the map and the pairs, types at the preview, and returns what was shown from there on.
+   */
+  private String typing(String typed) throws IOException {
+    String shown = TypedSession.on("dumb", "\n\n" + typed, shop, "--cap", "--restart").everything();
+    return shown.substring(shown.indexOf("The page will say this"));
+  }
+
+  private String numberOf(String start) throws IOException {
+    return Pattern.compile("(\\d+) " + Pattern.quote(start))
+        .matcher(typing(""))
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
+  }
+
+  private String regenerated() throws IOException {
+    shop.without(PAGE).design("--cap", "--no-input");
+    return shop.text(PAGE);
+  }
+
+  @Test
+  void edits_are_marked_escaped_and_regenerated_from_the_record() throws IOException {
+    typing(
+        "correct 1\nOrders vanish\nMount a disk\nstrike 2\nadd\n1. a|b, *c*: {d} #é 注文 <b>\n\ny\n");
+
+    assertThat(shop.text(PAGE))
+        .containsSubsequence(
+            "\n**1. a\\|b, \\*c\\*: {d} #é 注文 &lt;b&gt;.** *(added by the maintainers)*",
+            "```mermaid",
+            "2. **Orders vanish.** Mount a disk. *(corrected by the maintainers)*",
+            "1 line that the maintainers struck")
+        .isEqualTo(regenerated());
+    assertThat(shop.design("--cap", "--check").code()).isZero();
+  }
+
+  @Test
+  void a_later_session_takes_back_every_kind_of_edit_without_a_trace() throws IOException {
+    String record = shop.text(RECORD);
+    typing("1 never deployed\nstrike 1\ncorrect 2\nWrong\n\nadd\n\nTry a restore\ny\n");
+    assertThat(shop.text(RECORD))
+        .contains("because: never deployed", "struck: true", "text: Wrong", "fix: Try a restore");
+
+    typing("restore 3\nrestore 2\nrestore 1\nrestore " + numberOf("The risk") + "\n");
+
+    assertThat(shop.text(RECORD)).isEqualTo(record);
+    assertThat(shop.text(PAGE)).isEqualTo(original);
+  }
+
+  @Test
+  void a_correction_survives_moved_lines_and_expires_with_its_conclusion() throws IOException {
+    typing("correct 1\nOrders vanish\n\n");
+    shop.with("compose.yaml", "# moved\n" + COMPOSE);
+    assertThat(regenerated()).contains("Orders vanish");
+
+    shop.with(
+        "compose.yaml",
+        COMPOSE.replace("17\"", "17\", volumes: [\"/srv:/var/lib/postgresql/data\"]"));
+
+    assertThat(typing("")).contains("[outdated correction");
+    assertThat(shop.text(PAGE)).doesNotContain("Orders vanish").contains("leaves out 1 correction");
+    assertThat(shop.text(RECORD)).contains("Orders vanish");
+  }
+
+  @Test
+  void a_correction_of_a_changed_line_returns_once_it_is_renewed() throws IOException {
+    typing("correct " + numberOf("Describes") + "\nDescribes production\n");
+    shop.without("compose.yaml").with("docker-compose.yml", COMPOSE);
+    assertThat(regenerated()).doesNotContain("Describes production");
+
+    typing("correct " + numberOf("Describes") + "\n\n");
+
+    assertThat(shop.text(PAGE)).contains("Describes production").doesNotContain("leaves out");
+  }
+
+  @Test
+  void striking_every_line_empties_the_page_and_changes_no_check() throws IOException {
+    Repository.Run before = shop.command("check");
+
+    typing(
+        IntStream.range(1, 45).mapToObj(it -> "strike " + it + "\n").collect(Collectors.joining()));
+
+    assertThat(shop.text(PAGE))
+        .doesNotContain("`db`", "mermaid", "##")
+        .contains("that the maintainers struck");
+    assertThat(before.out()).contains("unmet-");
+    assertThat(shop.command("check")).isEqualTo(before);
+  }
+
+  @Test
+  void a_row_is_corrected_in_its_cell() throws IOException {
+    typing("correct " + numberOf("when this is down: db") + "\nlate\n");
+
+    assertThat(shop.text(RECORD)).contains("late: [db]").doesNotContain("page:");
+  }
+
+  @Test
+  void leaving_early_says_that_the_page_was_not_seen() throws IOException {
+    assertThat(TypedSession.on("dumb", "q\n", shop, "--cap", "--restart").everything())
+        .contains("You have not seen");
+    assertThat(typing("q\n")).doesNotContain("You have not seen");
+  }
+
+  @Test
+  void keys_strike_and_add_on_the_full_screen() throws IOException {
+    TypedSession ran =
+        TypedSession.on(
+            "xterm", "\r\rxaPaid twice\r\ry\r" + "\r".repeat(6), shop, "--cap", "--restart");
+
+    assertThat(ran.everything())
+        .containsSubsequence("Enter shows more", "[struck]", "Enter accepts the page")
+        .doesNotContain("You have not seen");
+    assertThat(shop.text(PAGE)).contains("**Paid twice.**", "1 line that the maintainers struck");
+  }
+}
