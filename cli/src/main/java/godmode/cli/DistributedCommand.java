@@ -188,7 +188,10 @@ class DistributedCommand implements Callable<Integer> {
     }
     refuseConflicts(interview.impossible());
     // Nothing is designed until it is decided how the data behaves in a network partition.
-    boolean isBlockedByOpenDecision = isDesignRun && interview.isGateClosed();
+    // An agent's page is the exception: it says what happens, and leaves that decision to people.
+    boolean isAgentsPage =
+        sections.equals(List.of(ReviewSection.CAP)) && session.submission().hasAnswers();
+    boolean isBlockedByOpenDecision = isDesignRun && !isAgentsPage && interview.isGateClosed();
     SessionFiles sessionFiles =
         new SessionFiles(
             session, fileOptions.documents(sections), context.user(), context.clock().instant());

@@ -57,7 +57,7 @@ final class McpInterviewPrompt {
                 + response.system()
                 + ". Ask one question at a time, in this order, and offer the proposal. Then call"
                 + " the tool 'answer' with the answers by their paths, and tell me what"
-                + " follows.\n");
+                + " follows. Do not decide for me. What the code does in an outage is yours to find out, with the tools 'grid' and 'page': godmode://skill says how.\n");
     for (QuestionsResponse.Question question : response.questions()) {
       text.append("\n## ").append(question.question()).append("\n\n").append(question.why());
       text.append("\n\n");

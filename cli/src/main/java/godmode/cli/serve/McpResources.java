@@ -7,6 +7,7 @@ import godmode.engine.operation.ExplainResponse;
 import godmode.engine.operation.Operations;
 import godmode.engine.operation.Refused;
 import godmode.engine.operation.Workspace;
+import godmode.engine.setup.AgentSkillFile;
 import io.modelcontextprotocol.server.McpServerFeatures.SyncResourceSpecification;
 import io.modelcontextprotocol.server.McpServerFeatures.SyncResourceTemplateSpecification;
 import io.modelcontextprotocol.spec.McpError;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The MCP resources: the catalog and the design record. */
+/** The MCP resources: the catalog, the design record and the skill. */
 final class McpResources {
   private static final String ROOT = "godmode://";
   private static final String MARKDOWN = "text/markdown";
@@ -43,7 +44,8 @@ final class McpResources {
             "design-record",
             "Design record of the repository",
             "application/yaml",
-            this::designRecord));
+            this::designRecord),
+        resource("skill", "How an agent reviews and answers", MARKDOWN, AgentSkillFile::text));
   }
 
   private static SyncResourceSpecification resource(

@@ -33,7 +33,8 @@ public final class McpService {
   private static final String INSTRUCTIONS =
       "Reviews the design of distributed systems. Use 'review' before you change Compose files,"
           + " Kubernetes manifests or code that uses databases, brokers or locks, and again"
-          + " afterwards. Use 'advise' to choose a design, and 'explain' for the page of a rule.";
+          + " afterwards. Use 'advise' to choose a design, and 'explain' for the page of a rule."
+          + " To write the CAP analysis, read godmode://skill, then use 'grid' and 'page'.";
 
   private McpService() {}
 
@@ -68,7 +69,7 @@ public final class McpService {
             .tools(operations.all().stream().map(McpService::tool).toList())
             .resources(resources.listed())
             .resourceTemplates(resources.templates())
-            .prompts(McpInterviewPrompt.of(operations))
+            .prompts(McpInterviewPrompt.of(operations), McpPagePrompt.specification())
             .build();
     streams.await();
     server.closeGracefully();

@@ -65,8 +65,9 @@ public final class SessionFiles {
    *
    * @param review with the record as it is written
    * @param paths relative to the root, in the order of writing
+   * @param files the record and the documents
    */
-  public record Written(Review review, List<String> paths) {}
+  public record Written(Review review, List<String> paths, List<Document> files) {}
 
   private static String relativeFolderInside(Path root, String folder) {
     Path resolved = root.resolve(folder).normalize();
@@ -117,6 +118,7 @@ public final class SessionFiles {
             session.answers().answered(),
             new DesignRecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC)),
             notes());
+    newRecordText = DesignRecordWriter.without(newRecordText, session.submission()::obsoleteIn);
     Set<String> answeredPaths = new LinkedHashSet<>(session.answers().answered().keySet());
     answeredPaths.addAll(unattributedValues.keySet());
     Review review = session.review();
@@ -158,7 +160,7 @@ public final class SessionFiles {
   /** What {@link #write} would leave behind. */
   public Written planned() throws IOException {
     Planned plan = plan();
-    return new Written(plan.review(), paths(plan.files()));
+    return new Written(plan.review(), paths(plan.files()), plan.files());
   }
 
   /**
@@ -190,7 +192,7 @@ public final class SessionFiles {
       }
       List<String> paths = new ArrayList<>(paths(plan.files()));
       paths.add(LOG);
-      return new Written(plan.review(), paths);
+      return new Written(plan.review(), paths, plan.files());
     }
   }
 

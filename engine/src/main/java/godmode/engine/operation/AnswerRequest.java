@@ -3,6 +3,7 @@ package godmode.engine.operation;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,7 +18,8 @@ public record AnswerRequest(
         Optional<String> system,
     @JsonProperty(required = true)
         @JsonPropertyDescription(
-            "Decisions by their path in the design record, such as data.orders.reads: latest.")
+            "Decisions, nested as in the design record or by their path, such as data.orders.reads: latest.")
+        @JsonDeserialize(using = NestedAnswers.class)
         Map<String, String> answers,
     @JsonPropertyDescription("Write the design record and its documents into the repository.")
         boolean save) {

@@ -119,7 +119,23 @@ public final class Operations {
                 FixRequest.class,
                 FixResponse.class,
                 /* writes= */ false,
-                repositories::fix)));
+                repositories::fix),
+            new Operation<>(
+                "grid",
+                "Read the grid of outages",
+                "Shows what the outage of each component does to each function, and which facts are kept twice, with guesses, reasons and the lines to read. Tries an agent's answers without saving them.",
+                GridRequest.class,
+                GridResponse.class,
+                /* writes= */ false,
+                repositories::grid),
+            new Operation<>(
+                "page",
+                "Preview or write the CAP analysis",
+                "Takes an agent's answers, each of which cites a line, and returns the CAP analysis with the ids of its lines. With save, writes it and the design record.",
+                PageRequest.class,
+                PageResponse.class,
+                /* writes= */ true,
+                repositories::page)));
   }
 
   /** Returns a supplier that creates its value on first use. */

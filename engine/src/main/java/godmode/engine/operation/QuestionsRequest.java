@@ -2,6 +2,7 @@ package godmode.engine.operation;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,7 +16,8 @@ public record QuestionsRequest(
             "Name of the system, if the repository holds the design records of several.")
         Optional<String> system,
     @JsonPropertyDescription(
-            "Decisions by their path in the design record, such as data.orders.reads: latest.")
+            "Decisions, nested as in the design record or by their path, such as data.orders.reads: latest.")
+        @JsonDeserialize(using = NestedAnswers.class)
         Map<String, String> answers) {
   public QuestionsRequest {
     answers = Absent.map(answers);

@@ -5,10 +5,12 @@ import godmode.core.analysis.transition.Transitions;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Topology;
 import godmode.core.assembly.evidence.UnreadInput;
+import godmode.core.judgment.report.ReviewSection;
 import godmode.core.judgment.review.MergeGate;
 import godmode.core.judgment.review.Review;
 import godmode.engine.Engine;
 import godmode.engine.UserError;
+import godmode.engine.agent.AnswerExpiry;
 import godmode.engine.check.BaselineFile;
 import godmode.engine.check.MergeCheck;
 import godmode.engine.fix.FindingFilter;
@@ -23,7 +25,12 @@ import godmode.interview.QuestionField;
 import godmode.interview.Questionnaire;
 import godmode.interview.Reply;
 import godmode.record.DesignRecordSchema;
+import godmode.record.DesignRecordWriter;
+import godmode.templates.document.Document.Kind;
 import godmode.templates.document.DocumentRequest;
+import godmode.templates.document.Documents;
+import godmode.templates.page.Line;
+import godmode.templates.page.PagePreview;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -35,7 +42,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Implements the operations that read a repository: detect, review, fix, questions and answer. */
+/**
+ * Implements the operations that read a repository: detect, review, fix, questions, answer, grid
+ * and page.
+ */
 final class Repositories {
   private static final String DOCUMENTS_FOLDER = "docs/distributed";
   private static final int MAX_INTERVIEW_ROUNDS = 50;
@@ -289,9 +299,7 @@ final class Repositories {
   }
 
   AnswerResponse answer(AnswerRequest request) {
-    if (request.save() && !workspace.writable()) {
-      throw Refused.value("save", "this server does not write files; use false", List.of("false"));
-    }
+    requireWritable(request.save());
     Session session =
         nonEmptySession(
             request.path(),
@@ -344,5 +352,81 @@ final class Repositories {
       ConflictingAnswers first = conflicts.get(0);
       throw Refused.of(Code.NOT_POSSIBLE, "answers." + first.paths().get(0), first.explained());
     }
+  }
+
+  private void requireWritable(boolean isSaved) {
+    if (isSaved && !workspace.writable()) {
+      throw Refused.value(
+          "save",
+          "this server does not write files; use false, or start it with --allow-write",
+          List.of("false"));
+    }
+  }
+
+  GridResponse grid(GridRequest request) {
+    Session session = agentSession(request.path(), request.system(), request.answers());
+    return GridView.of(session.review(), expired(session));
+  }
+
+  /**
+   * Open CAP decisions do not hold the page back: it says what happens, and an agent must not
+   * decide them.
+   */
+  PageResponse page(PageRequest request) {
+    requireWritable(request.save());
+    Session session = agentSession(request.path(), request.system(), request.answers());
+    SessionFiles files =
+        new SessionFiles(
+            session,
+            new DocumentRequest(DOCUMENTS_FOLDER, List.of(ReviewSection.CAP), Set.of()),
+            user,
+            clock.instant());
+    SessionFiles.Written written =
+        translateErrors(() -> request.save() ? files.write() : files.planned());
+    String path = Documents.path(session.system(), Kind.CAP_ANALYSIS, DOCUMENTS_FOLDER);
+    return new PageResponse(
+        session.system(),
+        written.files().stream()
+            .filter(it -> it.path().equals(path))
+            .findFirst()
+            .orElseThrow()
+            .text(),
+        PagePreview.of(written.review()).entries().stream()
+            .filter(it -> it.state() == PagePreview.State.SHOWN)
+            .map(
+                it ->
+                    new PageResponse.PageLine(
+                        it.id(),
+                        it.text(),
+                        GridView.lines(it.original().map(Line::places).orElse(List.of()))))
+            .toList(),
+        expired(session),
+        written.review().open().stream().filter(it -> it.isGate()).map(it -> it.path()).toList(),
+        request.save(),
+        written.paths());
+  }
+
+  private Session agentSession(
+      Optional<String> path, Optional<String> system, Map<String, String> answers) {
+    answers.forEach(Repositories::validateAnswer);
+    AgentRights.refuseDecisions(answers);
+    Session session =
+        nonEmptySession(
+            path,
+            system.or(() -> Optional.ofNullable(answers.get("system.name"))),
+            Optional.empty(),
+            answers,
+            UnaryOperator.identity());
+    AgentRights.refuseRedefinitions(
+        answers,
+        DesignRecordWriter.values(
+            translateErrors(() -> session.project().recorded(session.system())).declarations()));
+    AgentRights.refuseUnknownEnvironment(answers, session.review().designs());
+    AgentRights.refuseUnknownCovers(answers, session.review().shownDesign());
+    return session;
+  }
+
+  private static List<String> expired(Session session) {
+    return new AnswerExpiry(session.files()).expired(session.answers().declared());
   }
 }

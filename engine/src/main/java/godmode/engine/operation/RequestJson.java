@@ -130,6 +130,9 @@ public final class RequestJson {
   }
 
   private static Problem problem(JsonProcessingException malformed) {
+    if (malformed.getCause() instanceof Refused refused) {
+      return refused.problem();
+    }
     if (!(malformed instanceof JsonMappingException mapping)) {
       return new Problem(
           Code.INVALID_JSON, "", "no JSON object: " + describeParseError(malformed), List.of());

@@ -2,6 +2,7 @@ package godmode.engine.operation;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,7 +18,8 @@ public record ReviewRequest(
     @JsonPropertyDescription("Review only this environment, such as prod.")
         Optional<String> environment,
     @JsonPropertyDescription(
-            "Decisions by their path in the design record, such as data.orders.reads: latest.")
+            "Decisions, nested as in the design record or by their path, such as data.orders.reads: latest.")
+        @JsonDeserialize(using = NestedAnswers.class)
         Map<String, String> answers,
     @JsonPropertyDescription("Search for a shortest execution that shows each finding.")
         boolean counterexamples,

@@ -3,6 +3,7 @@ package godmode.engine.operation;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -93,6 +94,10 @@ public final class Schemas {
     if (description != null) {
       schema.put("description", description.value());
     }
+    JsonDeserialize reader = component.getAccessor().getAnnotation(JsonDeserialize.class);
+    if (reader != null && reader.using() == NestedAnswers.class) {
+      schema.put("additionalProperties", true);
+    }
     Range range = component.getAnnotation(Range.class);
     if (range != null) {
       schema.put("minimum", range.min());
@@ -117,7 +122,7 @@ public final class Schemas {
     if (rawClass == String.class) {
       return Map.of("type", "string");
     }
-    if (rawClass == boolean.class) {
+    if (rawClass == boolean.class || rawClass == Boolean.class) {
       return Map.of("type", "boolean");
     }
     if (rawClass == double.class) {

@@ -12,6 +12,7 @@ import godmode.core.judgment.review.RunNotice;
 import godmode.core.judgment.review.Severity;
 import godmode.engine.Engine;
 import godmode.engine.UserError;
+import godmode.engine.agent.AnswerExpiry;
 import godmode.engine.analysis.Analysis;
 import godmode.engine.analysis.EnvironmentSelector;
 import godmode.engine.files.DotGodmodeFolder;
@@ -32,6 +33,7 @@ public final class AcceptanceApplyingReviewer {
   private final FindingPolicy policy;
 
   private final EnvironmentSelector selector;
+  private final AnswerExpiry expiry;
   private boolean hasExpiredAcceptance;
 
   private AcceptanceApplyingReviewer(
@@ -44,6 +46,7 @@ public final class AcceptanceApplyingReviewer {
     this.engine = engine;
     this.request = request;
     this.snapshot = snapshot;
+    this.expiry = new AnswerExpiry(snapshot);
     this.policy = policy;
   }
 
@@ -100,7 +103,8 @@ public final class AcceptanceApplyingReviewer {
   }
 
   /** Reviews the system. It reviews a second time if comments in the files accept some findings. */
-  Review of(Analysis analysis, String system, DeclaredValues values) {
+  Review of(Analysis analysis, String system, DeclaredValues declared) {
+    DeclaredValues values = expiry.current(declared);
     Review firstReview =
         withMissedAcceptanceNotices(review(analysis, system, values, policy, List.of()));
     InlineAcceptances inline =

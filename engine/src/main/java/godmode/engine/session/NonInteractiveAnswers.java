@@ -4,6 +4,8 @@ import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.engine.UserError;
+import godmode.engine.agent.AgentSubmission;
+import godmode.engine.agent.CitedAnswer;
 import godmode.engine.files.BufferedStandardInput;
 import godmode.engine.files.DotGodmodeFolder;
 import godmode.interview.Reply;
@@ -57,6 +59,14 @@ record NonInteractiveAnswers(
         });
     notKnown.forEach(NonInteractiveAnswers::refuseUnknownCap);
     return new NonInteractiveAnswers(fromFile, settings, notKnown);
+  }
+
+  /** Puts an agent's checked answers among those of the file, which are attributed to no person. */
+  NonInteractiveAnswers with(AgentSubmission submission) {
+    Map<String, String> others = new LinkedHashMap<>(settings);
+    others.keySet().removeIf(CitedAnswer::isField);
+    return new NonInteractiveAnswers(
+        submission.restOf(fromFile).overriddenBy(submission.values()), others, notKnown);
   }
 
   private static DesignRecord.ReadResult readAnswersFile(Path file) throws IOException {

@@ -11,6 +11,8 @@ import godmode.core.judgment.review.Review;
 import godmode.core.judgment.review.RunNotice;
 import godmode.engine.Engine;
 import godmode.engine.UserError;
+import godmode.engine.agent.AgentSubmission;
+import godmode.engine.agent.AnswerExpiry;
 import godmode.engine.analysis.Analysis;
 import godmode.engine.files.BufferedStandardInput;
 import godmode.engine.files.DotGodmodeFolder;
@@ -24,6 +26,7 @@ import godmode.record.DesignRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,7 @@ public final class Session {
   private AcceptanceApplyingReviewer reviewer;
 
   private final SessionAnswers answers;
+  private final AgentSubmission submission;
 
   private final List<RunNotice> recordNotices;
 
@@ -64,10 +68,16 @@ public final class Session {
    * @throws UserError if a path, the record, the answers or the configuration cannot be used
    */
   public Session(Engine engine, SessionRequest request) throws IOException {
-    this(engine.forSession(), SessionInput.of(request), new ParseCache());
+    this(engine.forSession(), SessionInput.of(request), new ParseCache(), Optional.empty());
+    submission.requireKnownNames(answers.review());
   }
 
-  private Session(Engine engine, SessionInput input, ParseCache cache) throws IOException {
+  /**
+   * @param checked the answers of an agent, if they cite the lines of another revision
+   */
+  private Session(
+      Engine engine, SessionInput input, ParseCache cache, Optional<AgentSubmission> checked)
+      throws IOException {
     this.engine = engine;
     this.cache = cache;
     this.input = input;
@@ -97,7 +107,19 @@ public final class Session {
                 system,
                 record.declarations().overriddenBy(SessionAnswers.supplied(supplied)))
             : detected;
-    this.recordNotices = folder.upgrade(system, record);
+    this.submission =
+        checked.orElseGet(
+            () ->
+                new AgentSubmission(
+                    SessionAnswers.supplied(supplied), record.declarations(), input.files()));
+    DeclaredValues recorded = submission.restOf(record.declarations());
+    this.recordNotices = new ArrayList<>(folder.upgrade(system, record));
+    // A review of single files may simply not include the cited ones.
+    if (SnapshotFactory.isWholeDirectories(request.roots())) {
+      new AnswerExpiry(input.files())
+          .expired(recorded.overriddenBy(submission.values()))
+          .forEach(it -> recordNotices.add(new RunNotice(it, /* defect= */ false)));
+    }
     // A review of single files may simply not include the production environment.
     this.analysis =
         systemAnalysis
@@ -107,7 +129,7 @@ public final class Session {
                     ? unknownProductionNotices(systemAnalysis)
                     : List.of());
     this.reviewer = input.reviewer(engine, request, input.files());
-    this.answers = new SessionAnswers(supplied, record.declarations(), this::reviewed);
+    this.answers = new SessionAnswers(supplied.with(submission), recorded, this::reviewed);
   }
 
   /** Reviews the same files and answers with another choice of what production is. */
@@ -195,6 +217,10 @@ public final class Session {
     return answers;
   }
 
+  public AgentSubmission submission() {
+    return submission;
+  }
+
   public SessionInput input() {
     return input;
   }
@@ -209,7 +235,7 @@ public final class Session {
 
   /** A session for another revision; it reuses what this one has parsed, assembled and judged. */
   public Session forRevision(SessionInput revision) throws IOException {
-    return new Session(engine, revision.orDeploymentsOf(config()), cache);
+    return new Session(engine, revision.orDeploymentsOf(config()), cache, Optional.of(submission));
   }
 
   /** The review of other contents of the same files, with the same options and answers. */

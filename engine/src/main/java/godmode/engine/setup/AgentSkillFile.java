@@ -40,7 +40,11 @@ public final class AgentSkillFile {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       return false;
     }
-    AtomicFile.write(file, BundledText.of(AgentSkillFile.class, "SKILL.md"));
+    AtomicFile.write(file, text());
     return true;
+  }
+
+  public static String text() {
+    return BundledText.of(AgentSkillFile.class, "SKILL.md");
   }
 }

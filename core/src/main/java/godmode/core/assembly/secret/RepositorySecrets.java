@@ -60,15 +60,15 @@ public final class RepositorySecrets {
   /** The secrets of a file, including the values of variables that other files say to be secret. */
   public FileSecrets of(String path) {
     return secretsInContext.computeIfAbsent(
-        path,
-        unused -> {
-          Set<String> variables = variablesOf(path);
-          FileSecrets secrets =
-              variables.isEmpty()
-                  ? shownBy(path)
-                  : new FileSecrets(text(path).lines().toList(), variables);
-          return secrets.withLiterals(path, stated);
-        });
+        path, unused -> recognizedIn(path).withLiterals(path, stated));
+  }
+
+  /** The same, without the string literals of code that are hidden only as a precaution. */
+  public FileSecrets recognizedIn(String path) {
+    Set<String> variables = variablesOf(path);
+    return variables.isEmpty()
+        ? shownBy(path)
+        : new FileSecrets(text(path).lines().toList(), variables);
   }
 
   /** The secrets of lines that are to be written into a file. */

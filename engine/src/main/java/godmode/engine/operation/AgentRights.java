@@ -1,0 +1,95 @@
+package godmode.engine.operation;
+
+import godmode.core.analysis.dependency.CoverIndex;
+import godmode.core.assembly.design.DeclaredFunction;
+import godmode.core.assembly.design.DeclaredPair;
+import godmode.core.assembly.design.Design;
+import godmode.core.assembly.design.DesignRecordKey;
+import godmode.core.judgment.review.ChosenDeployment;
+import godmode.engine.agent.CitedAnswer;
+import java.util.List;
+import java.util.Map;
+
+/** Limits a coding agent to what the code can show. What is wanted is for people to say. */
+final class AgentRights {
+
+  static final String FORMAT =
+      "Nested as in the design record: {functions: {NAME: {covers: [ROUTE or SERVICE], agent: {COMPONENT: {outcome, cites, note}}}},"
+          + " pairs: {NAME: {between: [A, B], agent: {fact, through, cut-off, normally, can-disagree, rejected, cites, note}}},"
+          + " page: {lines: {ID: {agent: {struck, cites, note}}}}}. Each answer cites FILE:LINE or FILE:FIRST-LAST. The resource godmode://skill explains the values.";
+
+  /** The fields that only say what the answers are about, and so need no citation. */
+  private static final List<String> NAMING_FIELDS =
+      List.of(
+          "schema",
+          "system.name",
+          "system.environment",
+          DeclaredFunction.COVERS,
+          DeclaredPair.Field.BETWEEN.pattern());
+
+  private AgentRights() {}
+
+  static void refuseDecisions(Map<String, String> answers) {
+    for (String path : answers.keySet()) {
+      if (isOfPeople(path)) {
+        throw Refused.of(
+            Problem.Code.NOT_POSSIBLE,
+            "answers." + path,
+            path
+                + " is for a person to say. Put what the code shows under 'agent', with 'cites'; pass on what your user has decided with the operation answer");
+      }
+    }
+  }
+
+  /** A person's answers would mean something else, or vanish, if their subject changed. */
+  static void refuseRedefinitions(Map<String, String> answers, Map<String, String> recorded) {
+    answers.forEach(
+        (path, text) -> {
+          String scope =
+              path.startsWith("system.") ? "" : path.substring(0, path.lastIndexOf('.') + 1);
+          if (!recorded.getOrDefault(path, text).equals(text)
+              && recorded.keySet().stream()
+                  .anyMatch(it -> it.startsWith(scope) && isOfPeople(it))) {
+            throw Refused.of(
+                Problem.Code.NOT_POSSIBLE,
+                "answers." + path,
+                "a person's answers rest on " + path + "; leave it out, or ask them to change it");
+          }
+        });
+  }
+
+  /** A function without an entry point would silently be missing from the page. */
+  static void refuseUnknownCovers(Map<String, String> answers, Design design) {
+    for (DeclaredFunction function : design.functions()) {
+      String path = DesignRecordKey.of(DeclaredFunction.COVERS, function.name());
+      for (String item : function.covers()) {
+        if (answers.containsKey(path) && CoverIndex.of(design).members(List.of(item)).isEmpty()) {
+          throw Refused.of(
+              Problem.Code.NOT_FOUND,
+              "answers." + path,
+              "'"
+                  + item
+                  + "' is no entry point and no service; use the names that the operation grid lists");
+        }
+      }
+    }
+  }
+
+  static void refuseUnknownEnvironment(Map<String, String> answers, List<Design> designs) {
+    String name = answers.get("system.environment");
+    if (name != null && ChosenDeployment.of(designs).isEmpty()) {
+      throw Refused.value(
+          "answers.system.environment",
+          "'" + name + "' is no deployment that the page can describe; use an allowed one",
+          ChosenDeployment.candidates(designs).stream()
+              .map(it -> it.environment().name())
+              .toList());
+    }
+  }
+
+  private static boolean isOfPeople(String path) {
+    List<String> names = DesignRecordKey.split(path);
+    return !CitedAnswer.isField(path)
+        && !NAMING_FIELDS.contains(names.size() == 3 ? names.get(0) + ".*." + names.get(2) : path);
+  }
+}
