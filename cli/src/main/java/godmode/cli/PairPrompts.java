@@ -43,13 +43,15 @@ final class PairPrompts {
     return ask(PairQuestions.undecided(editor.design()), /* offersToAdd= */ true);
   }
 
-  /** Asks again about the row of the page that has the pair with this name. */
+  /**
+   * Asks again about the row of the page that has the pair with this name. Any other line leads to
+   * all open questions.
+   */
   void ask(String name) {
-    ask(
-        Pairs.alike(Pairs.of(editor.design()).all()).stream()
-            .filter(alike -> alike.stream().anyMatch(it -> it.name().equals(name)))
-            .toList(),
-        /* offersToAdd= */ false);
+    Pairs.alike(Pairs.of(editor.design()).established()).stream()
+        .filter(alike -> alike.stream().anyMatch(it -> it.name().equals(name)))
+        .findFirst()
+        .ifPresentOrElse(it -> ask(List.of(it), /* offersToAdd= */ false), this::askAll);
   }
 
   private boolean ask(List<List<Pair>> groups, boolean offersToAdd) {

@@ -213,4 +213,38 @@ class PairsTest {
             "the members of each of books and users |",
             "(L) | yes: a failover can lose confirmed writes");
   }
+
+  @Test
+  void a_cache_without_a_known_original_is_still_a_question() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with(
+                "compose.yaml",
+                "services: {web: {image: 'acme/web:1'}, cache: {image: 'memcached:1'}}");
+    assertThat(table(shop.session().review()))
+        .containsExactly("Is one fact kept twice in another store and cache?");
+  }
+
+  @Test
+  void a_single_database_poses_no_choice() throws IOException {
+    Review review = review(shop("PORT: 8080", "", INSERT), "");
+    assertThat(table(review)).containsExactly("Nothing is kept twice, as far as these files show.");
+    assertThat(ReviewHeadline.of(review).cap()).isEqualTo("-");
+  }
+
+  @Test
+  void a_quorum_refuses_and_waits_so_its_members_cannot_disagree() throws IOException {
+    String member =
+        "etcd-%s: {image: 'quay.io/coreos/etcd:v3.5.0', volumes: ['./%<s:/data'], command: 'etcd --name %<s --data-dir /data --initial-cluster a=http://etcd-a:2380,b=http://etcd-b:2380,c=http://etcd-c:2380'}\n";
+    Shop shop =
+        shop(
+            "ETCD_ENDPOINTS: 'http://etcd-a:2379'",
+            member.formatted("a") + member.formatted("b") + member.formatted("c"),
+            INSERT);
+    assertThat(table(review(shop, "")))
+        .singleElement()
+        .asString()
+        .startsWith(
+            "the members of etcd | at most one side accepts writes (C) | a write waits for a second copy (C) | no");
+  }
 }

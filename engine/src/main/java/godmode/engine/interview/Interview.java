@@ -14,6 +14,7 @@ import godmode.interview.AnswerSource;
 import godmode.interview.AnswerSource.Progress;
 import godmode.interview.FunctionQuestions;
 import godmode.interview.MapQuestions;
+import godmode.interview.PairQuestions;
 import godmode.interview.Question;
 import godmode.interview.QuestionField;
 import godmode.interview.QuestionTopic;
@@ -56,7 +57,7 @@ public final class Interview {
    */
   private static final Pattern REQUIREMENT_PATH =
       Pattern.compile(
-          "survives\\..*|(functions|needs)\\..*|operations\\..*\\.duplicates|data\\..*\\.(rpo|rto|survives|reads|partition|no-backup)");
+          "survives\\..*|(functions|needs|pairs)\\..*|operations\\..*\\.duplicates|data\\..*\\.(rpo|rto|survives|reads|partition|no-backup)");
 
   private final Session session;
 
@@ -174,7 +175,9 @@ public final class Interview {
 
   /** Whether a person would be asked anything. */
   public boolean hasQuestions() {
-    return agenda.next().isPresent();
+    return agenda.next().isPresent()
+        || (sections.contains(ReviewSection.CAP)
+            && !PairQuestions.undecided(session.review().shownDesign()).isEmpty());
   }
 
   /** Resumes a stopped session, whose answers count as asked, and returns their number. */
@@ -546,6 +549,9 @@ public final class Interview {
                   : Reply.ENOUGH;
             });
     session.answers().restore(state);
+    if (QuestionTopic.PAIRS.isFor(sections)) {
+      PairQuestions.open(session.review()).forEach(it -> questionsById.put(it.id(), it));
+    }
     return AnswersTemplate.of(session.system(), List.copyOf(questionsById.values()));
   }
 }

@@ -20,6 +20,8 @@ final class PairTable {
       List.of(
           "the two copies", "when cut off", "normally", "can they disagree for good?", "wanted?");
 
+  private static final int GUESSES_NAMED = 3;
+
   private final PageContext context;
   private final Pairs pairs;
 
@@ -69,7 +71,11 @@ final class PairTable {
         .map(
             it ->
                 sentence(it.get(0), it.get(0).exists())
-                    .prose(PairWords.question(it))
+                    .prose(PairWords.question(it.stream().limit(GUESSES_NAMED).toList()))
+                    .text(
+                        it.size() > GUESSES_NAMED
+                            ? " The interview asks about " + (it.size() - GUESSES_NAMED) + " more."
+                            : "")
                     .asks(id(it.get(0))));
   }
 

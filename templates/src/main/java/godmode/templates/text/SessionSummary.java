@@ -55,7 +55,11 @@ public final class SessionSummary {
             ? " | PACELC: " + headline.pacelc()
             : "";
     field(
-        text, "CAP choice: " + choice(headline.cap(), review) + unknownFunctions(review) + pacelc);
+        text,
+        "CAP choice: "
+            + choice(headline.cap(), review)
+            + noteOnPairs(headline.cap(), review)
+            + pacelc);
     String level =
         ConsistencyRequirement.of(review)
             // If the decisions contradict each other, the summary says that instead of naming a
@@ -208,15 +212,15 @@ public final class SessionSummary {
     return "\"" + message.replaceAll("([\"\\\\$`])", "\\\\$1") + "\"";
   }
 
-  /**
-   * Returns a note on how many user functions have no known CAP choice; empty if there are none, or
-   * if no function has a choice that the note could qualify.
-   */
-  private static String unknownFunctions(Review review) {
-    return SystemTradeOff.of(review)
-        .filter(it -> it.unknown() > 0 && it.cap().isPresent())
-        .map(it -> " (unknown for " + ValueFormat.count(it.unknown(), "function") + ")")
-        .orElse("");
+  /** Says where the table of pairs differs from the recorded choice, or leaves a choice open. */
+  private static String noteOnPairs(String cap, Review review) {
+    SystemTradeOff table = SystemTradeOff.ofPairs(review.shownDesign());
+    if (table.cap().filter(it -> !it.equals(cap)).isPresent()) {
+      return " (today: " + table.cap().orElseThrow() + ")";
+    }
+    return table.cap().isPresent() && table.unknown() > 0
+        ? " (unknown for " + ValueFormat.count(table.unknown(), "pair") + ")"
+        : "";
   }
 
   /** Returns the CAP choice, or the reason why there is none. */
@@ -224,10 +228,10 @@ public final class SessionSummary {
     if (!cap.equals(ReviewHeadline.NONE)) {
       return cap;
     }
-    // The trade-off is present if it was computed from the user functions; otherwise only the
+    // The trade-off is present if it was computed from the pairs; otherwise only the
     // stores were considered.
     return SystemTradeOff.of(review).isPresent()
-        ? "not applicable (nothing communicates over a network)"
+        ? "not applicable (nothing is kept twice)"
         : "none for the stores (no replicas)";
   }
 

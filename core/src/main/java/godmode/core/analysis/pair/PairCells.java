@@ -24,9 +24,22 @@ final class PairCells {
   private final Pair.Copies copies;
   private final List<UserFunction> writers;
 
+  /** The functions that start in a service which changes the fact. */
+  private final List<UserFunction> neighbors;
+
   PairCells(Design design, Pair.Copies copies, List<Handler> handlers) {
     this.grid = Grid.of(design);
     this.copies = copies;
+    this.neighbors =
+        grid.functions().stream()
+            .filter(
+                function ->
+                    function.starts().stream()
+                        .anyMatch(
+                            start ->
+                                handlers.stream()
+                                    .anyMatch(it -> it.owner().equals(start.handler()))))
+            .toList();
     this.writers =
         grid.functions().stream()
             .filter(
@@ -58,6 +71,10 @@ final class PairCells {
 
   /** A cell by which a function loses the work that would have updated the second copy. */
   Optional<PairAnswer<Boolean>> loss() {
+    // Work that is lost without a cache, for example, need not have been an update of it.
+    if (copies.kind() != Pair.Kind.QUEUED_WORK && copies.through().isEmpty()) {
+      return Optional.empty();
+    }
     return rows()
         .flatMap(List::stream)
         .filter(it -> it.says(Outcome.LOSES_WORK))
@@ -88,7 +105,10 @@ final class PairCells {
         grid.row(component).stream()
             .filter(it -> grid.cell(it.function(), copies.first()).isAffected())
             .toList();
-    return Stream.of(ofUsers, grid.row(component))
+    return Stream.of(
+            neighbors.stream().map(it -> grid.cell(it.name(), component)).toList(),
+            ofUsers,
+            grid.row(component))
         .map(row -> row.stream().filter(Cell::isAffected).toList())
         .filter(it -> !it.isEmpty())
         .findFirst()

@@ -117,6 +117,15 @@ public record Pairs(List<Pair> all) {
         .byConnections()
         .filter(it -> !followed.contains(it.copies().between()))
         .forEach(it -> proposals.putIfAbsent(Set.copyOf(it.copies().between()), it));
+    Set<String> paired =
+        proposals.values().stream()
+            .map(Proposal::copies)
+            .filter(it -> it.kind() != Pair.Kind.REPLICAS)
+            .flatMap(it -> Stream.concat(it.between().stream(), it.through().stream()))
+            .collect(Collectors.toSet());
+    stores
+        .withUnknownOriginal(paired)
+        .forEach(it -> proposals.put(Set.copyOf(it.copies().between()), it));
     return proposals;
   }
 

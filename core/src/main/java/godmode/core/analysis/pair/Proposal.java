@@ -59,16 +59,20 @@ record Proposal(
                 it ->
                     it.copies.equals(worst.copies)
                         && it.exists.isEstablished() == worst.exists.isEstablished()
-                        && it.canDisagree.says(true) == worst.canDisagree.says(true))
+                        && (!worst.canDisagree.says(true)
+                            || (it.canDisagree.says(true)
+                                && it.canDisagree.detail().equals(worst.canDisagree.detail()))))
             .flatMap(it -> it.writers.stream())
             .toList();
+    boolean isInDoubt =
+        worst.canDisagree.says(false) && !all.stream().allMatch(it -> it.canDisagree.says(false));
     return new Proposal(
         worst.copies,
         worst.exists,
         writers,
         worst.cutOff,
         worst.normally,
-        worst.canDisagree,
+        isInDoubt ? PairAnswer.guess(false, "") : worst.canDisagree,
         worst.fix);
   }
 }

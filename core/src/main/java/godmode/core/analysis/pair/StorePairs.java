@@ -1,5 +1,6 @@
 package godmode.core.analysis.pair;
 
+import godmode.core.analysis.failure.FailureModel;
 import godmode.core.analysis.role.StoreRole;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.Design;
@@ -10,6 +11,7 @@ import godmode.core.facts.vocabulary.ComponentType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
  * beside it.
  */
 final class StorePairs {
+  /** Stands for a store that the files do not show. Design records keep this name. */
+  private static final String UNKNOWN_ORIGINAL = "another store";
+
   private final Design design;
 
   StorePairs(Design design) {
@@ -131,6 +136,33 @@ final class StorePairs {
                                     Optional.empty()),
                                 PairAnswer.guess(true, service + " uses both"),
                                 List.of())));
+  }
+
+  /** A cache, an index or a queue usually repeats something, even if the files do not show what. */
+  Stream<Proposal> withUnknownOriginal(Set<String> pairedStores) {
+    List<Cluster> stores = StoreUse.stores(design, design.clusters().stream().map(Cluster::id));
+    List<String> databases =
+        stores.stream()
+            .filter(it -> it.type() == ComponentType.DATABASE && kindOf(it) == Pair.Kind.TWO_WRITES)
+            .map(Cluster::id)
+            .toList();
+    return stores.stream()
+        .filter(
+            it ->
+                !pairedStores.contains(it.id())
+                    && kindOf(it) != Pair.Kind.TWO_WRITES
+                    && !FailureModel.of(design, it).isAlarmTopic())
+        .map(
+            copy ->
+                Proposal.usual(
+                    new Pair.Copies(
+                        kindOf(copy),
+                        List.of(
+                            databases.size() == 1 ? databases.get(0) : UNKNOWN_ORIGINAL, copy.id()),
+                        Optional.empty()),
+                    PairAnswer.guess(
+                        true, "a store like " + copy.id() + " usually repeats other data"),
+                    List.of()));
   }
 
   private Pair.Kind kindOf(Cluster copy) {

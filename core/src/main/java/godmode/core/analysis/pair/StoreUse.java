@@ -52,7 +52,7 @@ record StoreUse(Cluster store, Handler.Effect effect, boolean isTraced) {
         .toList();
   }
 
-  private static List<Cluster> stores(Design design, Stream<String> ids) {
+  static List<Cluster> stores(Design design, Stream<String> ids) {
     return ids.distinct()
         .flatMap(it -> design.cluster(it).stream())
         .filter(

@@ -114,6 +114,8 @@ public final class PairWords {
   }
 
   public static String question(List<Pair> alike) {
-    return "Is one fact kept twice in " + copies(alike) + "?";
+    return "Is one fact kept twice in "
+        + alike.stream().map(it -> copies(List.of(it))).collect(Collectors.joining(", or in "))
+        + "?";
   }
 }
