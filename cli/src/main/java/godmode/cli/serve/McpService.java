@@ -69,7 +69,7 @@ public final class McpService {
             .tools(operations.all().stream().map(McpService::tool).toList())
             .resources(resources.listed())
             .resourceTemplates(resources.templates())
-            .prompts(McpInterviewPrompt.of(operations), McpPagePrompt.specification())
+            .prompts(McpInterviewPrompt.of(operations))
             .build();
     streams.await();
     server.closeGracefully();
