@@ -13,6 +13,7 @@ import godmode.templates.text.WrappedMessage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the interview at a terminal: resumes an interrupted one, and saves after each answer. */
 final class InteractiveSession {
@@ -122,8 +123,8 @@ final class InteractiveSession {
       // runs and the behavior in a network partition is decided.
       if ((sections.isEmpty() || sections.contains(ReviewSection.CAP))
           && !interview.isGateClosed()) {
-        terminalAnswers.confirmPairs();
-        if (!terminalAnswers.confirmPage(new PageEditor(session, onAnswer)) && !isDryRun) {
+
+        if (!confirmPairsAndPage(terminalAnswers, new PageEditor(session, onAnswer)) && !isDryRun) {
           terminalAnswers.remark(
               "You have not seen all of the page that is written now. Read it before you commit it, or go through it with 'godmode distributed --cap --restart', which keeps your answers.");
         }
@@ -133,5 +134,16 @@ final class InteractiveSession {
         terminalAnswers.aspects(session.review());
       }
     }
+  }
+
+  /**
+   * Returns whether the final page was shown. Piped scripts reject fixes right after the last
+   * question, so they get the page before the pairs, and again if those change it.
+   */
+  private boolean confirmPairsAndPage(TerminalAnswers answers, PageEditor editor) {
+    boolean isShown = !context.interactive() && answers.confirmPage(editor);
+    Map<String, String> before = Map.copyOf(session.answers().answered());
+    answers.confirmPairs();
+    return (isShown && before.equals(session.answers().answered())) || answers.confirmPage(editor);
   }
 }

@@ -66,9 +66,21 @@ record PreviewActions(PageEditor editor, CorrectionDialog dialog, Consumer<Entry
     if (correction == Correction.IN_GRID) {
       openGrid.accept(entry);
     } else {
-      new PairPrompts(editor.pairs(), dialog).ask(entry.subject());
+      correctPair(entry.subject());
     }
     return "The page follows your answers.";
+  }
+
+  /**
+   * @param name empty for the line that says that nothing is kept twice
+   */
+  private void correctPair(String name) {
+    PairPrompts prompts = new PairPrompts(editor.pairs(), dialog);
+    if (name.isEmpty()) {
+      prompts.askAll();
+    } else {
+      prompts.ask(name);
+    }
   }
 
   private String reword(Entry entry, Correction correction) {

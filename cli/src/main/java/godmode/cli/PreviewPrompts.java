@@ -1,5 +1,6 @@
 package godmode.cli;
 
+import godmode.core.judgment.risk.Risk;
 import godmode.templates.page.PagePreview.Entry;
 import godmode.templates.page.Section;
 import java.util.ArrayList;
@@ -24,7 +25,9 @@ final class PreviewPrompts {
       Pattern.compile(
           "(?i)(?:(?<verb>strike|correct|restore|reject|dismiss|drop|not)\\s+)?(?<number>\\d{1,4})(?:[\\s:,]+(?<reason>.*))?");
 
-  /** Fixes count from 1, as scripts expect. Other lines follow, and keep their numbers. */
+  /**
+   * The fixes of risks count from 1, as scripts expect. Other lines follow, and keep their numbers.
+   */
   private static final int FIX_NUMBERS = 20;
 
   private final PreviewActions actions;
@@ -98,7 +101,11 @@ final class PreviewPrompts {
     int fixes = 0;
     for (Entry entry : actions.editor().entries()) {
       int number =
-          entry.section() == Section.Kind.FIXES && fixes < FIX_NUMBERS ? ++fixes : number(entry);
+          entry.section() == Section.Kind.FIXES
+                  && entry.conclusion(Risk.class).isPresent()
+                  && fixes < FIX_NUMBERS
+              ? ++fixes
+              : number(entry);
       entries.put(number, entry);
       Entry old = before.get(number);
       if (old == null || old.state() != entry.state() || !old.text().equals(entry.text())) {

@@ -71,7 +71,7 @@ class FunctionInterviewRunTest {
     String first = typing(ENTERS, shop, "--dry-run").everything();
     int questions = first.split("\\[\\d of ", -1).length - 1;
 
-    TypedSession ran = typing("\n".repeat(1 + questions) + "9\n1 the host takes care\n\n", shop);
+    TypedSession ran = typing("\n".repeat(2 + questions) + "9\n1 the host takes care\n\n", shop);
 
     assertThat(ran.everything())
         .containsSubsequence(

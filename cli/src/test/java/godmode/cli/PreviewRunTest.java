@@ -29,7 +29,7 @@ class PreviewRunTest {
   private String original;
 
   @BeforeEach
-  void answerAllQuestions() throws IOException {
+  void writeThePage() throws IOException {
     shop =
         new Repository(folder.resolve("shop"))
             .with("compose.yaml", COMPOSE)
@@ -40,15 +40,17 @@ class PreviewRunTest {
         functions:
           order: {covers: [api], on-failure: keeps-working, without: {stops: [db]}}
         """);
-    TypedSession.on("dumb", "\n".repeat(12), shop, "--cap");
+    typing("");
     original = shop.text(PAGE);
   }
 
   /**
-   * Passes the map and the pairs, types at the preview, and returns what was shown from there on.
+   * Passes the map, the backup and the pairs, types at the preview, and returns what was shown from
+   * there on.
    */
   private String typing(String typed) throws IOException {
-    String shown = TypedSession.on("dumb", "\n\n" + typed, shop, "--cap", "--restart").everything();
+    String shown =
+        TypedSession.on("dumb", "\n\n\n" + typed, shop, "--cap", "--restart").everything();
     return shown.substring(shown.indexOf("The page will say this"));
   }
 
@@ -68,6 +70,8 @@ class PreviewRunTest {
 
   @Test
   void edits_are_marked_escaped_and_regenerated_from_the_record() throws IOException {
+    // An unmet requirement would fail the check, whatever the page says.
+    shop.with(RECORD, shop.text(RECORD).replace("keeps-working", "may-stop"));
     typing(
         "correct 1\nOrders vanish\nMount a disk\nstrike 2\nadd\n1. a|b, *c*: {d} #é 注文 <b>\n\ny\n");
 
@@ -88,7 +92,12 @@ class PreviewRunTest {
     assertThat(shop.text(RECORD))
         .contains("because: never deployed", "struck: true", "text: Wrong", "fix: Try a restore");
 
-    typing("restore 3\nrestore 2\nrestore 1\nrestore " + numberOf("The risk") + "\n");
+    typing(
+        "restore 2\nrestore 1\nrestore "
+            + numberOf("Try a restore")
+            + "\nrestore "
+            + numberOf("The risk")
+            + "\n");
 
     assertThat(shop.text(RECORD)).isEqualTo(record);
     assertThat(shop.text(PAGE)).isEqualTo(original);
@@ -152,11 +161,44 @@ class PreviewRunTest {
   void keys_strike_and_add_on_the_full_screen() throws IOException {
     TypedSession ran =
         TypedSession.on(
-            "xterm", "\r\rxaPaid twice\r\ry\r" + "\r".repeat(6), shop, "--cap", "--restart");
+            "xterm", "\r\r\rxaPaid twice\r\ry\r" + "\r".repeat(6), shop, "--cap", "--restart");
 
     assertThat(ran.everything())
         .containsSubsequence("Enter shows more", "[struck]", "Enter accepts the page")
         .doesNotContain("You have not seen");
     assertThat(shop.text(PAGE)).contains("**Paid twice.**", "1 line that the maintainers struck");
+  }
+
+  @Test
+  void a_pair_is_added_and_corrected_through_its_own_questions() throws IOException {
+    typing("correct " + numberOf("Nothing is kept twice") + "\ndb api\ny\n\n");
+    assertThat(shop.text(PAGE)).doesNotContain("Nothing is kept twice");
+
+    typing("correct " + numberOf("the two copies") + "\nx\n");
+
+    assertThat(shop.text(RECORD)).contains("rejected: true").doesNotContain("page:");
+  }
+
+  @Test
+  void a_remark_leaves_a_requirement_unmet() throws IOException {
+    typing("correct " + numberOf("order: must") + "\nplanned for May\n");
+
+    assertThat(shop.text(PAGE)).contains("(**not met**). *(Maintainers: planned for May)*");
+  }
+
+  @Test
+  void a_script_rejects_a_fix_right_after_the_last_question() throws IOException {
+    TypedSession.of(
+        "distributed",
+        /* interactive= */ false,
+        "dumb",
+        "\n\n1 never deployed\n\n",
+        shop,
+        "--cap",
+        "--plain",
+        "--restart");
+
+    assertThat(shop.text(RECORD))
+        .containsSubsequence("dismissed:", "data-loss:db", "because: never deployed");
   }
 }
