@@ -1,13 +1,11 @@
 package godmode.interview;
 
-import godmode.core.analysis.dependency.DependencyGraph;
+import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.FunctionBehavior;
+import godmode.core.analysis.function.Grid;
 import godmode.core.assembly.design.Design;
-import godmode.core.assembly.design.Service;
-import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.Certainty;
-import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +37,13 @@ public final class NeedSentences {
    * user.
    */
   public static List<ComponentNeed> shown(FunctionBehavior behavior, Design design) {
-    return behavior.needs().stream().filter(it -> !isTelemetry(it.component(), design)).toList();
+    Grid grid = Grid.of(design);
+    return Stream.concat(
+            behavior.needs().stream().map(ComponentNeed::component), grid.components().stream())
+        .distinct()
+        .filter(grid.components()::contains)
+        .flatMap(it -> grid.cell(behavior.name(), it).need().stream())
+        .toList();
   }
 
   /** Every need by name, the worst first, and then the other components. */
@@ -50,26 +54,35 @@ public final class NeedSentences {
         .forEach(
             need ->
                 componentsByOpening
-                    .computeIfAbsent(opening(need), unused -> new ArrayList<>())
+                    .computeIfAbsent(
+                        behavior.answersWrongly(need)
+                            ? "It gives a wrong or empty answer"
+                            : opening(need),
+                        unused -> new ArrayList<>())
                     .add(need.component()));
     List<String> sentences = new ArrayList<>();
     componentsByOpening.forEach(
         (opening, names) ->
             sentences.add(opening + " without " + SharedPhrases.joined(names, " or ") + "."));
-    List<String> others = otherComponents(behavior, design);
+    List<Cell> cells = Grid.of(design).column(behavior.name());
+    List<Cell> others = cells.stream().filter(it -> it.need().isEmpty()).toList();
     addSentence(
         "It is not known whether it needs ",
-        // The need is unknown if the analysis can neither show it nor rule it out.
-        others.stream().filter(behavior::isUnknown),
+        others.stream().filter(it -> !it.isEstablished()),
         sentences);
+    addSentence("It does not need ", others.stream().filter(Cell::isEstablished), sentences);
     addSentence(
-        "It does not need ", others.stream().filter(it -> !behavior.isUnknown(it)), sentences);
+        "The answers do not agree with the files about ",
+        cells.stream().filter(it -> it.disagreesWith().isPresent()),
+        sentences);
+    cells.stream()
+        .filter(it -> !it.note().isEmpty())
+        .forEach(it -> sentences.add("Without " + it.component() + ": " + it.note()));
     return sentences;
   }
 
-  private static void addSentence(
-      String opening, Stream<String> components, List<String> sentences) {
-    List<String> names = new ArrayList<>(components.toList());
+  private static void addSentence(String opening, Stream<Cell> cells, List<String> sentences) {
+    List<String> names = new ArrayList<>(cells.map(Cell::component).toList());
     if (names.size() > OTHERS_MAX) {
       String remainderPhrase =
           "any of the other " + (names.size() - OTHERS_MAX + 1) + " components";
@@ -79,44 +92,6 @@ public final class NeedSentences {
     if (!names.isEmpty()) {
       sentences.add(opening + SharedPhrases.joined(names, " or ") + ".");
     }
-  }
-
-  /**
-   * Returns the components that the function is not known to need. Those that other functions need
-   * come first, because they are the rows of the table.
-   */
-  private static List<String> otherComponents(FunctionBehavior behavior, Design design) {
-    // Beside containers, a module without one may be a package that runs inside one of them.
-    boolean runsInContainers =
-        behavior.function().starts().stream()
-            .flatMap(it -> design.service(it.handler()).stream())
-            .anyMatch(NeedSentences::isDeployed);
-    return Stream.concat(
-            FunctionBehavior.allOf(design).stream()
-                .flatMap(it -> it.needs().stream())
-                .map(ComponentNeed::component),
-            DependencyGraph.of(design).nodes().stream()
-                // So services without a container are left out if the function itself runs in
-                // containers.
-                .filter(it -> !runsInContainers || isDeployed(it) || !(it instanceof Service))
-                .map(RuleSubject::id))
-        .distinct()
-        .filter(it -> behavior.need(it).isEmpty() && !isTelemetry(it, design))
-        .toList();
-  }
-
-  /**
-   * Whether Kubernetes, Compose or the like runs the component; only then does it have one of these
-   * facts.
-   */
-  private static boolean isDeployed(RuleSubject component) {
-    return component.facts().mentions(Attributes.ORCHESTRATOR)
-        || component.facts().mentions(Attributes.PLATFORM);
-  }
-
-  private static boolean isTelemetry(String component, Design design) {
-    return design.service(component).filter(it -> it.type().observes()).isPresent()
-        || design.cluster(component).filter(design::isObservabilityStore).isPresent();
   }
 
   private static String opening(ComponentNeed need) {

@@ -39,6 +39,8 @@ public final class DesignRecordWriter {
   private static final Pattern FIRST_NEED =
       Pattern.compile("((?:needs\\..+|functions\\..+\\.without)\\.[a-z-]+)\\.0");
 
+  private static final Pattern NOTE = Pattern.compile("functions\\..+\\.notes\\..+");
+
   /** How a new record begins. */
   static final String HEAD =
       "# What the people of this system decided. Reviewed like code; 'godmode distributed' asks"
@@ -123,8 +125,8 @@ public final class DesignRecordWriter {
 
   /**
    * Removes the entries that a user has deleted by answering "none", and their notes under {@code
-   * decided}. These are functions (features that users see) that cover no route or service, and
-   * lists of a component's dependencies.
+   * decided}. These are functions (features that users see) that cover no route or service, lists
+   * of a component's dependencies, and notes on cells.
    */
   public static String withoutDroppedEntries(String text) {
     DesignRecordWriter writer = new DesignRecordWriter(text, Optional.empty(), Map.of());
@@ -147,10 +149,10 @@ public final class DesignRecordWriter {
       Matcher firstNeed = FIRST_NEED.matcher(itemPath);
       if (firstNeed.matches()
           && declared.list(firstNeed.group(1)).equals(List.of(DeclaredValues.NO_NEEDS))) {
-        writer.remove(DesignRecordKey.split(firstNeed.group(1)));
-        if (declared.keys("decided").contains(firstNeed.group(1))) {
-          writer.remove(List.of("decided", firstNeed.group(1)));
-        }
+        writer.removeDecision(firstNeed.group(1), declared);
+      } else if (NOTE.matcher(itemPath).matches()
+          && declared.text(itemPath).equals(Optional.of(DeclaredValues.NO_NEEDS))) {
+        writer.removeDecision(itemPath, declared);
       }
     }
     return writer.editor.text();
@@ -163,6 +165,13 @@ public final class DesignRecordWriter {
         .apply(DesignRecord.read("the record", text, Kind.PART).declarations())
         .forEach(path -> writer.remove(DesignRecordKey.split(path)));
     return writer.editor.text();
+  }
+
+  private void removeDecision(String path, DeclaredValues declared) {
+    remove(DesignRecordKey.split(path));
+    if (declared.keys("decided").contains(path)) {
+      remove(List.of("decided", path));
+    }
   }
 
   /** Removes an entry, and the entries around it that have no other. */

@@ -178,8 +178,13 @@ public final class FunctionEditor {
     record(entries().stream().filter(entry -> !isEntryOf(entry, function)).toList());
   }
 
-  /** The function that stays keeps its name and its decisions. */
+  /** The function that stays keeps its name and its requirements, and gets the cells of both. */
   public void merge(UserFunction function, UserFunction into) {
+    Map<String, String> cells =
+        MergedColumn.values(new GridEditor(session, onChange), function, into);
+    if (!cells.isEmpty()) {
+      session.answers().answer(cells, Map.of());
+    }
     List<String> mergedCovers =
         Stream.of(into, function)
             .flatMap(merged -> MapQuestions.listable(merged).stream())

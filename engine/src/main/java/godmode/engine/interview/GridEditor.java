@@ -5,6 +5,7 @@ import godmode.core.analysis.function.Grid;
 import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.DeclaredValues;
+import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.engine.session.Session;
 import godmode.record.DesignRecordSchema;
@@ -32,11 +33,17 @@ public final class GridEditor {
 
   /** The grid with all edits so far. */
   public Grid grid() {
-    return Grid.of(session.review().shownDesign());
+    return Grid.of(design());
+  }
+
+  /** The deployment that the grid is about. */
+  public Design design() {
+    return session.review().shownDesign();
   }
 
   public Optional<String> set(String function, String component, Outcome outcome) {
-    return record(lists(function, Map.of(component, Optional.of(outcome))));
+    return unlistable(component)
+        .or(() -> record(lists(function, Map.of(component, Optional.of(outcome)))));
   }
 
   public Optional<String> setRow(String component, Outcome outcome) {
@@ -44,7 +51,7 @@ public final class GridEditor {
     grid()
         .functions()
         .forEach(it -> values.putAll(lists(it.name(), Map.of(component, Optional.of(outcome)))));
-    return record(values);
+    return unlistable(component).or(() -> record(values));
   }
 
   /** Removes the answer, so that the cell says again what the files show. */
@@ -54,12 +61,18 @@ public final class GridEditor {
 
   /** Sets the note of a cell; a blank text removes it. */
   public Optional<String> note(String function, String component, String text) {
-    return text.strip().equals(grid().cell(function, component).note())
-        ? Optional.empty()
-        : record(
-            Map.of(
-                DeclaredNeeds.notePath(function, component),
-                text.isBlank() ? DeclaredValues.NO_NEEDS : text.strip()));
+    return record(notes(function, component, text));
+  }
+
+  /** Returns what a note changes in the design record, by path. */
+  Map<String, String> notes(String function, String component, String text) {
+    String path = DeclaredNeeds.notePath(function, component);
+    if (text.isBlank()) {
+      return session.answers().declared().has(path)
+          ? Map.of(path, DeclaredValues.NO_NEEDS)
+          : Map.of();
+    }
+    return Map.of(path, text.strip());
   }
 
   public Optional<String> confirm(String function, String component) {
@@ -69,10 +82,16 @@ public final class GridEditor {
   /** Cells that the files establish are not copied, so that they keep following the code. */
   private Optional<String> confirm(String function, List<Cell> cells) {
     Map<String, Optional<Outcome>> answers = new LinkedHashMap<>();
-    cells.stream()
-        .filter(it -> !it.isEstablished() || it.author() == Cell.Author.AGENT)
-        .forEach(it -> answers.put(it.component(), it.outcome()));
-    return record(lists(function, answers));
+    Map<String, String> values = new LinkedHashMap<>();
+    for (Cell cell : cells) {
+      if (cell.isOpen() && unlistable(cell.component()).isEmpty()) {
+        answers.put(cell.component(), cell.outcome());
+        // The words of an agent become the person's, or they would expire with its answer.
+        values.putAll(notes(function, cell.component(), cell.note()));
+      }
+    }
+    values.putAll(lists(function, answers));
+    return record(values);
   }
 
   /** Confirms the cells of today's rows, and says nothing about components that are added later. */
@@ -116,5 +135,12 @@ public final class GridEditor {
       onChange.run();
     }
     return problem;
+  }
+
+  private static Optional<String> unlistable(String component) {
+    return component.contains(",") || component.equals(DeclaredValues.NO_NEEDS)
+        ? Optional.of(
+            "The design record cannot list a component that is named '" + component + "'.")
+        : Optional.empty();
   }
 }

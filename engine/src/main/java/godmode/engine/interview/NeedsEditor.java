@@ -37,6 +37,9 @@ public final class NeedsEditor {
    */
   private static final Pattern FOR_ALL = Pattern.compile("(?i)all(?: functions)?:? (.*)");
 
+  /** Matches {@code note search: the list looks empty}; the groups are the name and the text. */
+  private static final Pattern NOTE = Pattern.compile("(?i)note\\s+(\\S+?):?(\\s.*|)");
+
   private final Session session;
   private final GridEditor editor;
 
@@ -48,20 +51,38 @@ public final class NeedsEditor {
   /** Records a typed reply as a whole, or else says why it cannot. */
   public Optional<String> correct(String function, String text) {
     Matcher forAll = FOR_ALL.matcher(text);
-    Optional<NeedsReply> reply = NeedsReply.parse(forAll.matches() ? forAll.group(1) : text);
-    if (reply.isEmpty()) {
+    String correction = forAll.matches() ? forAll.group(1) : text;
+    Matcher note = NOTE.matcher(correction);
+    Optional<NeedsReply> reply = NeedsReply.parse(correction);
+    if (reply.isEmpty() && !note.matches()) {
       return Optional.of("That is no correction. " + FunctionQuestions.HOW_TO_CORRECT);
     }
     Map<String, String> values = new LinkedHashMap<>();
     for (UserFunction userFunction : UserFunctions.of(session.review().shownDesign())) {
       if (forAll.matches() || userFunction.name().equals(function)) {
-        Optional<String> problem = addValues(userFunction.name(), reply.get(), values);
+        Optional<String> problem =
+            note.matches()
+                ? addNote(userFunction.name(), note.group(1), note.group(2), values)
+                : addValues(userFunction.name(), reply.orElseThrow(), values);
         if (problem.isPresent()) {
           return problem;
         }
       }
     }
     return editor.record(values);
+  }
+
+  private Optional<String> addNote(
+      String function, String typed, String text, Map<String, String> values) {
+    List<String> matches = components(typed, function);
+    if (matches.size() != 1) {
+      return Optional.of(
+          matches.isEmpty()
+              ? "No service or store matches '" + typed + "'."
+              : TypedComponentNames.ambiguity(typed, matches));
+    }
+    values.putAll(editor.notes(function, matches.get(0), text));
+    return Optional.empty();
   }
 
   /** Adds what the reply records about one function, or else says why it cannot. */

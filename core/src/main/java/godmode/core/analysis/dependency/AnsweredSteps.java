@@ -23,8 +23,6 @@ import java.util.function.Function;
  */
 public final class AnsweredSteps {
 
-  private static final String DECLARED_REASON = "the design record says so";
-
   /**
    * The types of component from which a walk continues. The dependencies of a store or a proxy
    * serve the work of other callers.
@@ -119,7 +117,10 @@ public final class AnsweredSteps {
                       worstDetectedStep.isPresent()
                           ? worstDetectedStep.get().previous()
                           : handlerStep,
-                      DECLARED_REASON,
+                      // Impacts have no such effect, and report a stop.
+                      answer.outcome() == DeclaredNeeds.Outcome.WRONG_ANSWER
+                          ? "it gives a wrong or empty answer; " + answer.reason()
+                          : answer.reason(),
                       answer.places(),
                       Wiring.Basis.DECLARED,
                       worstDetectedStep.filter(Step::isStart).isPresent()));

@@ -48,4 +48,15 @@ public record Cell(
   public boolean isAffected() {
     return outcome.filter(it -> it != Outcome.UNAFFECTED).isPresent();
   }
+
+  /** Whether a person still has something to confirm or correct here. */
+  public boolean isOpen() {
+    return author != Author.PERSON
+        && (!isEstablished() || author == Author.AGENT || disagreesWith.isPresent());
+  }
+
+  Cell against(Optional<Cell> other) {
+    return new Cell(
+        function, component, outcome, certainty, author, reason, evidence, note, need, other);
+  }
 }

@@ -8,6 +8,7 @@ import godmode.core.analysis.failure.Fault;
 import godmode.core.analysis.failure.Loss;
 import godmode.core.analysis.impact.Impact;
 import godmode.core.analysis.impact.Needs;
+import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.FunctionPromise;
 import java.util.List;
@@ -93,6 +94,14 @@ public record FunctionBehavior(
     return need(component).isEmpty() && !row.rulesOut(component);
   }
 
+  /** Whether it fails without telling its caller. Such a need has the effect of a stop. */
+  public boolean answersWrongly(ComponentNeed need) {
+    return function
+        .answers()
+        .outcome(need.component())
+        .equals(Optional.of(DeclaredNeeds.Outcome.WRONG_ANSWER));
+  }
+
   /** The ways in which its messages are lost. */
   public List<DeliveryCause> messageLosses() {
     return deliveries.stream()
@@ -116,7 +125,10 @@ public record FunctionBehavior(
 
   /** Whether accepted work can be lost; empty if that is unknown, or it keeps nothing. */
   public Optional<Boolean> canLose() {
-    if (!storeLosses.isEmpty() || !messageLosses().isEmpty()) {
+    if (!storeLosses.isEmpty()
+        || needs.stream()
+            .anyMatch(it -> it.isEstablished() && it.effect() == ComponentNeed.Effect.LOST)
+        || !messageLosses().isEmpty()) {
       return Optional.of(true);
     }
     // Having only one copy shows a missing backup, not an ordinary fault that loses data.
@@ -150,7 +162,8 @@ public record FunctionBehavior(
         tolerance(onFailure),
         tradeOff
             .choice()
-            .filter(unused -> tradeOff.isCertain() && tradeOff.caller() != TradeOff.Caller.UNKNOWN),
+            .filter(unused -> tradeOff.isCertain() && tradeOff.caller() != TradeOff.Caller.UNKNOWN)
+            .filter(unused -> needs.stream().noneMatch(this::answersWrongly)),
         canLose(),
         canRepeat());
   }

@@ -1,9 +1,12 @@
 package godmode.core.analysis.function;
 
 import godmode.core.analysis.dependency.DependencyGraph;
+import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.Design;
+import godmode.core.assembly.design.Service;
+import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.RuleSubject;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,19 +19,64 @@ import java.util.stream.Stream;
 public final class Grid {
   private final List<UserFunction> functions;
   private final List<String> components;
-  private final Map<String, GridColumn> columns = new HashMap<>();
+  private final Map<String, GridColumn> columns = new LinkedHashMap<>();
 
   private Grid(Design design) {
-    List<FunctionBehavior> behaviors = FunctionBehavior.allOf(design);
-    functions = behaviors.stream().map(FunctionBehavior::function).toList();
-    behaviors.forEach(it -> columns.put(it.name(), new GridColumn(design, it)));
+    functions = UserFunctions.of(design);
+    functions.forEach(it -> columns.put(it.name(), new GridColumn(design, it)));
+    List<String> all = DependencyGraph.of(design).nodes().stream().map(RuleSubject::id).toList();
+    // The order does not depend on answers, so that no row moves while people edit.
+    Stream<String> proposed =
+        Stream.of(
+                columns.values().stream().flatMap(GridColumn::foundNeeds),
+                all.stream()
+                    .filter(
+                        id -> columns.values().stream().anyMatch(it -> it.found(id).isAffected())),
+                all.stream().filter(it -> design.cluster(it).isPresent()),
+                all.stream()
+                    .filter(
+                        it ->
+                            design
+                                .service(it)
+                                .filter(service -> isUnlikely(service, design))
+                                .isEmpty()))
+            .flatMap(it -> it)
+            .filter(it -> !isTelemetry(it, design));
     components =
-        Stream.concat(
-                behaviors.stream().flatMap(it -> it.needs().stream()).map(ComponentNeed::component),
-                DependencyGraph.of(design).nodes().stream().map(RuleSubject::id))
-            .distinct()
-            .filter(it -> !isTelemetry(it, design))
-            .toList();
+        Stream.concat(proposed, all.stream().filter(this::mustBeShown)).distinct().toList();
+  }
+
+  /** Even monitoring gets a row once somebody names it, or it is known to do harm. */
+  private boolean mustBeShown(String component) {
+    return functions.stream().anyMatch(it -> it.answers().outcome(component).isPresent())
+        || row(component).stream()
+            .anyMatch(
+                it ->
+                    !it.note().isEmpty()
+                        || (it.isEstablished()
+                            && it.isAffected()
+                            && !it.says(DeclaredNeeds.Outcome.DEGRADED)));
+  }
+
+  /** Nothing calls a job. Beside containers, a module without one may be a library inside them. */
+  private boolean isUnlikely(Service service, Design design) {
+    return switch (service.type()) {
+      case JOB, USER -> true;
+      case EXTERNAL_SERVICE -> false;
+      default ->
+          !isDeployed(service)
+              && functions.stream()
+                  .allMatch(
+                      function ->
+                          function.starts().stream()
+                              .flatMap(it -> design.service(it.handler()).stream())
+                              .anyMatch(Grid::isDeployed));
+    };
+  }
+
+  private static boolean isDeployed(Service service) {
+    return service.facts().mentions(Attributes.ORCHESTRATOR)
+        || service.facts().mentions(Attributes.PLATFORM);
   }
 
   public static Grid of(Design design) {

@@ -7,89 +7,208 @@ import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.vocabulary.EdgeType;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Derives the cells of one function from the files and the answers. */
+/**
+ * Derives the cells of one function. A person's answer counts first, then what the files establish,
+ * then an agent's answer, and then a guess. Only guesses follow the answers about other components.
+ */
 final class GridColumn {
   private final UserFunction function;
-  private final Map<String, String> notes;
   private final Basis withAnswers;
   private final Basis withoutAnswers;
+  private final CellGuesses guesses;
 
   private record Basis(Needs row, List<ComponentNeed> needs) {
+    static Basis of(Design design, UserFunction function) {
+      BehaviorAnalysis analysis = new BehaviorAnalysis(design, function);
+      return new Basis(analysis.row(), analysis.needs());
+    }
+
     Optional<ComponentNeed> need(String component) {
       return needs.stream().filter(it -> it.component().equals(component)).findFirst();
     }
   }
 
-  GridColumn(Design design, FunctionBehavior behavior) {
-    function = behavior.function();
-    notes = function.answers().notes();
-    withAnswers = new Basis(behavior.row(), behavior.needs());
+  GridColumn(Design design, UserFunction function) {
+    this.function = function;
+    withAnswers = Basis.of(design, function);
     withoutAnswers =
         function.answers().equals(DeclaredNeeds.NONE)
             ? withAnswers
-            : withoutAnswers(design, function);
+            : Basis.of(design, function.with(DeclaredNeeds.NONE));
+    guesses = new CellGuesses(design, function, withoutAnswers.row);
   }
 
-  private static Basis withoutAnswers(Design design, UserFunction function) {
-    BehaviorAnalysis analysis =
-        new BehaviorAnalysis(
-            design,
-            new UserFunction(
-                function.name(),
-                function.covers(),
-                function.members(),
-                function.promise(),
-                DeclaredNeeds.NONE,
-                function.isConfirmed()));
-    return new Basis(analysis.row(), analysis.needs());
+  /** What the files say or suggest, whatever was answered. */
+  Cell found(String component) {
+    return withoutAnswers
+        .need(component)
+        .map(this::needed)
+        .orElseGet(
+            () ->
+                withoutAnswers.row.rulesOut(component)
+                    ? unneeded(
+                        component,
+                        Certainty.TRACED,
+                        Cell.Author.FILES,
+                        "all of the code was followed, and none of it leads to " + component)
+                    : guessed(component, guesses.of(component), Optional.empty()));
+  }
+
+  /** The components that the files show or suggest as needed, the nearest first. */
+  Stream<String> foundNeeds() {
+    return withoutAnswers.needs.stream().map(ComponentNeed::component);
   }
 
   Cell cell(String component) {
-    Cell found = cell(component, withoutAnswers);
+    Cell found = found(component);
     DeclaredNeeds.Answer answer = function.answers().byComponent().get(component);
     if (answer != null) {
-      return answered(found, answer);
+      return answered(component, answer, withAnswers.need(component))
+          .against(Optional.of(found).filter(it -> contradicts(it, answer.outcome())));
     }
-    return found.isEstablished() ? found : cell(component, withAnswers);
+    if (!found.isEstablished()) {
+      return unsettled(found);
+    }
+    return found.against(
+        implied(found)
+            .or(
+                () ->
+                    Optional.ofNullable(function.answers().ofAgent().get(component))
+                        .filter(it -> !found.says(it.outcome()))
+                        .map(
+                            it ->
+                                answered(
+                                    component, DeclaredNeeds.Answer.of(it), Optional.empty()))));
   }
 
-  private Cell answered(Cell found, DeclaredNeeds.Answer answer) {
-    return new Cell(
-        function.name(),
-        found.component(),
-        Optional.of(answer.outcome()),
-        Certainty.ANSWERED,
-        Cell.Author.PERSON,
-        "the design record says so",
-        answer.places(),
-        found.note(),
-        withAnswers.need(found.component()),
-        Optional.of(found).filter(it -> it.certain() && !it.says(answer.outcome())));
+  /** An answer may say more than the code shows, such as what a caught error leads to. */
+  private static boolean contradicts(Cell found, Outcome answer) {
+    boolean stops = answer == Outcome.STOPS || answer == Outcome.STOPS_IN_PART;
+    boolean isRefined =
+        found.says(Outcome.DEGRADED)
+            ? !stops
+            : stops
+                && found
+                    .need()
+                    .filter(
+                        it ->
+                            it.effect() == ComponentNeed.Effect.STOPS
+                                && it.extent() == ComponentNeed.Extent.SOME_OR_ALL)
+                    .isPresent();
+    return found.certain() && !found.says(answer) && !isRefined;
   }
 
-  private Cell cell(String component, Basis basis) {
-    Optional<ComponentNeed> need = basis.need(component);
+  /** The milder outcome that follows if a person has overruled a component on the traced way. */
+  private Optional<Cell> implied(Cell found) {
+    Optional<ComponentNeed> need = withAnswers.need(found.component());
+    return found
+        .need()
+        .map(ComponentNeed::step)
+        .filter(step -> need.filter(it -> it.step().type() == step.type()).isEmpty())
+        .flatMap(
+            step ->
+                answeredBefore(step)
+                    .filter(it -> !answer(it).outcome().edgeType().equals(Optional.of(it.type())))
+                    .findFirst())
+        .map(
+            overruled ->
+                new Cell(
+                    function.name(),
+                    found.component(),
+                    need.flatMap(ComponentNeed::asAnswer)
+                        .or(() -> Optional.of(answer(overruled).outcome())),
+                    Certainty.ANSWERED,
+                    author(answer(overruled)),
+                    "that follows from the answer about " + overruled.component(),
+                    answer(overruled).places(),
+                    /* note= */ "",
+                    need,
+                    Optional.empty()))
+        .filter(it -> !it.outcome().equals(found.outcome()));
+  }
+
+  private Cell unsettled(Cell found) {
+    String component = found.component();
+    Optional<ComponentNeed> need = withAnswers.need(component);
     if (need.isPresent()) {
-      return needed(need.get());
+      return guessed(component, guess(need.get()), need);
     }
-    if (!basis.row.rulesOut(component)) {
-      return unneeded(component, Certainty.GUESSED, "no call to it was found");
+    if (function.answers().isComplete()) {
+      return unneeded(
+          component,
+          Certainty.ANSWERED,
+          Cell.Author.PERSON,
+          "the design record says that nothing else is needed");
     }
-    return basis.row.answers().isComplete()
-        ? unneeded(
-            component, Certainty.ANSWERED, "the design record says that nothing else is needed")
+    return found.need().isEmpty()
+        ? found
         : unneeded(
             component,
-            Certainty.TRACED,
-            "all of the code was followed, and none of it leads there");
+            Certainty.GUESSED,
+            Cell.Author.FILES,
+            "the answers leave no way to " + component);
+  }
+
+  /** An outage behind a called service probably does what was answered for that service. */
+  private CellGuesses.Guess guess(ComponentNeed need) {
+    Cell needed = needed(need);
+    return new CellGuesses.Guess(
+        answeredBefore(need.step())
+            .filter(it -> !it.isStart() && !it.isPassed())
+            .findFirst()
+            .map(it -> answer(it).outcome())
+            .filter(it -> it != Outcome.STOPS && need.effect() == ComponentNeed.Effect.STOPS)
+            .or(needed::outcome),
+        needed.reason());
+  }
+
+  /** The steps before this one whose components have an answer, the last first. */
+  private Stream<Step> answeredBefore(Step step) {
+    List<Step> way = new ArrayList<>();
+    for (Step earlier = step.previous(); earlier != null; earlier = earlier.previous()) {
+      way.add(earlier);
+    }
+    return way.stream().filter(it -> function.answers().outcome(it.component()).isPresent());
+  }
+
+  private DeclaredNeeds.Answer answer(Step step) {
+    return Optional.ofNullable(function.answers().byComponent().get(step.component()))
+        .orElseThrow();
+  }
+
+  private static Cell.Author author(DeclaredNeeds.Answer answer) {
+    return answer.isOfAgent() ? Cell.Author.AGENT : Cell.Author.PERSON;
+  }
+
+  private Cell answered(
+      String component, DeclaredNeeds.Answer answer, Optional<ComponentNeed> need) {
+    String note =
+        Optional.ofNullable(function.answers().ofAgent().get(component))
+            .filter(unused -> answer.isOfAgent() && note(component).isEmpty())
+            .map(AgentAnswer::note)
+            .orElse(note(component));
+    return new Cell(
+        function.name(),
+        component,
+        Optional.of(answer.outcome()),
+        Certainty.ANSWERED,
+        author(answer),
+        answer.reason(),
+        answer.places(),
+        note,
+        need,
+        Optional.empty());
   }
 
   private Cell needed(ComponentNeed need) {
     Step step = need.step();
+    // Where nothing shows whether work is kept, a queue probably keeps it and an ignored error does
+    // not.
     Outcome guess = step.type() == EdgeType.QUEUED ? Outcome.LATE : Outcome.LOSES_WORK;
     return new Cell(
         function.name(),
@@ -99,22 +218,40 @@ final class GridColumn {
         Cell.Author.FILES,
         step.isStart() ? "it runs in " + step.component() : step.because(),
         step.evidence(),
-        notes.getOrDefault(need.component(), ""),
+        note(need.component()),
         Optional.of(need),
         Optional.empty());
   }
 
-  private Cell unneeded(String component, Certainty certainty, String reason) {
+  private Cell guessed(String component, CellGuesses.Guess guess, Optional<ComponentNeed> need) {
+    return new Cell(
+        function.name(),
+        component,
+        guess.outcome(),
+        Certainty.GUESSED,
+        Cell.Author.FILES,
+        guess.reason(),
+        need.map(it -> it.step().evidence()).orElse(List.of()),
+        note(component),
+        need,
+        Optional.empty());
+  }
+
+  private Cell unneeded(String component, Certainty certainty, Cell.Author author, String reason) {
     return new Cell(
         function.name(),
         component,
         Optional.of(Outcome.UNAFFECTED),
         certainty,
-        certainty.equals(Certainty.ANSWERED) ? Cell.Author.PERSON : Cell.Author.FILES,
+        author,
         reason,
         List.of(),
-        notes.getOrDefault(component, ""),
+        note(component),
         Optional.empty(),
         Optional.empty());
+  }
+
+  private String note(String component) {
+    return function.answers().notes().getOrDefault(component, "");
   }
 }

@@ -64,4 +64,8 @@ public record UserFunction(
   public String label() {
     return isConfirmed ? name : SharedPhrases.some(covers, 1);
   }
+
+  UserFunction with(DeclaredNeeds otherAnswers) {
+    return new UserFunction(name, covers, members, promise, otherAnswers, isConfirmed);
+  }
 }

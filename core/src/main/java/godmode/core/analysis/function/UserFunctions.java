@@ -22,8 +22,21 @@ public final class UserFunctions {
 
   private static List<UserFunction> find(Design design) {
     List<UserFunction> declared =
-        declared(design).stream().filter(it -> !it.members().isEmpty()).toList();
+        declared(design).stream()
+            .filter(it -> !it.members().isEmpty())
+            .map(it -> completedByAgent(design, it))
+            .toList();
     return declared.isEmpty() ? ProposedFunctions.of(design) : declared;
+  }
+
+  /** An agent overrides neither a person nor what the files establish. */
+  private static UserFunction completedByAgent(Design design, UserFunction function) {
+    if (function.answers().ofAgent().isEmpty()) {
+      return function;
+    }
+    GridColumn column = new GridColumn(design, function);
+    return function.with(
+        function.answers().completedByAgent(it -> !column.cell(it).isEstablished()));
   }
 
   /** All that the design record names, also those without members in this deployment. */

@@ -89,7 +89,18 @@ public final class NeedTable {
   private Needs row(List<SystemFunction> entries, Answered answered) {
     DeclaredNeeds answers = answered.answers;
     Reach reach = reaches.computeIfAbsent(answers, it -> new Reach(design, it));
-    List<Step> steps = reach.steps(entries);
+    Optional<Needs> unanswered =
+        answers.byComponent().isEmpty()
+            ? Optional.empty()
+            : Optional.of(row(entries, DeclaredNeeds.NONE));
+    // What is guessed behind an answer must not reopen what the code rules out.
+    List<Step> steps =
+        reach.steps(entries).stream()
+            .filter(
+                step ->
+                    answers.outcome(step.component()).isPresent()
+                        || unanswered.filter(it -> it.rulesOut(step.component())).isEmpty())
+            .toList();
     Map<String, Step> worst = new LinkedHashMap<>();
     steps.stream()
         // "Nothing else" refers to what people were shown.
@@ -105,7 +116,8 @@ public final class NeedTable {
     return new Needs(
         worst,
         steps,
-        steps.stream().noneMatch(this::hidesCalls),
+        unanswered.filter(Needs::isFollowed).isPresent()
+            || steps.stream().noneMatch(this::hidesCalls),
         Stream.concat(
                 Stream.concat(storesWithoutClient.stream(), reach.mayBeAsked(steps)),
                 entries.stream()

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What the user says in the design record that the outage of single components does to one function
@@ -16,9 +17,14 @@ import java.util.Optional;
  * @param byComponent the answers by the name of the component, with the worst outcomes first
  * @param isComplete whether the function needs nothing beyond these and what the files show
  * @param notes what happens in the user's own words, by the name of the component
+ * @param ofAgent the answers of a coding agent; those that count are also in {@code byComponent} of
+ *     a {@code UserFunction}
  */
 public record DeclaredNeeds(
-    Map<String, Answer> byComponent, boolean isComplete, Map<String, String> notes) {
+    Map<String, Answer> byComponent,
+    boolean isComplete,
+    Map<String, String> notes,
+    Map<String, AgentAnswer> ofAgent) {
 
   /** The path of the notes on a function's cells, below which the names of components follow. */
   public static final String NOTES = "functions.*.notes";
@@ -31,10 +37,11 @@ public record DeclaredNeeds(
   public DeclaredNeeds {
     byComponent = Collections.unmodifiableMap(new LinkedHashMap<>(byComponent));
     notes = Map.copyOf(notes);
+    ofAgent = Collections.unmodifiableMap(new LinkedHashMap<>(ofAgent));
   }
 
   public DeclaredNeeds(Map<String, Answer> byComponent, boolean isComplete) {
-    this(byComponent, isComplete, Map.of());
+    this(byComponent, isComplete, Map.of(), Map.of());
   }
 
   /** What becomes of the function without a component, from the worst to the best. */
@@ -70,11 +77,24 @@ public record DeclaredNeeds(
   /**
    * The answer about one component.
    *
-   * @param places its line in the design record; none until that is written
+   * @param places its line in the design record once that is written, or the line that an agent
+   *     cites
    */
-  public record Answer(Outcome outcome, List<SourceLocation> places) {
+  public record Answer(Outcome outcome, List<SourceLocation> places, boolean isOfAgent) {
     public Answer {
       places = List.copyOf(places);
+    }
+
+    public Answer(Outcome outcome, List<SourceLocation> places) {
+      this(outcome, places, /* isOfAgent= */ false);
+    }
+
+    public static Answer of(AgentAnswer given) {
+      return new Answer(given.outcome(), List.of(given.at()), /* isOfAgent= */ true);
+    }
+
+    public String reason() {
+      return isOfAgent ? "a coding agent says so" : "the design record says so";
     }
   }
 
@@ -97,7 +117,20 @@ public record DeclaredNeeds(
     return new DeclaredNeeds(
         answers,
         declared.text(DesignRecordKey.of(COMPLETE, function)).equals(Optional.of("true")),
-        notes(declared, function));
+        notes(declared, function),
+        AgentAnswer.cells(declared, function));
+  }
+
+  /** Lets the agent's answers count for the open components that no person has answered. */
+  public DeclaredNeeds completedByAgent(Predicate<String> isOpen) {
+    Map<String, Answer> answers = new LinkedHashMap<>(byComponent);
+    ofAgent.forEach(
+        (component, given) -> {
+          if (isOpen.test(component)) {
+            answers.putIfAbsent(component, Answer.of(given));
+          }
+        });
+    return new DeclaredNeeds(answers, isComplete, notes, ofAgent);
   }
 
   /** Empty if nobody has said anything about the component. */

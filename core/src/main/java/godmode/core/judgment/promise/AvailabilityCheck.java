@@ -3,17 +3,19 @@ package godmode.core.judgment.promise;
 import godmode.core.analysis.dependency.DependencyGraph;
 import godmode.core.analysis.dependency.Step;
 import godmode.core.analysis.failure.Fault;
+import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.FunctionBehavior;
+import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.function.TradeOff;
 import godmode.core.analysis.impact.Impact;
 import godmode.core.analysis.impact.ImpactAnalysis;
 import godmode.core.analysis.impact.Outage;
 import godmode.core.analysis.impact.Outages;
 import godmode.core.analysis.remedy.Fix;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.FunctionPromise;
-import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.requirement.Requirement;
@@ -36,11 +38,13 @@ final class AvailabilityCheck {
   private final Impact impact;
 
   private final Fault fault;
+  private final ColumnCheck column;
 
   AvailabilityCheck(Design design, FunctionBehavior behavior) {
     this.design = design;
     this.analysis = design.derived(ImpactAnalysis.class, ImpactAnalysis::new);
     this.behavior = behavior;
+    this.column = new ColumnCheck(design, behavior.name());
     this.impact = behavior.onFailure();
     this.fault = impact.fault().orElse(Fault.MEMBER);
   }
@@ -64,8 +68,7 @@ final class AvailabilityCheck {
     String component = impact.component();
     boolean mayBeLate = allowed == FunctionPromise.OnFailure.MAY_BE_LATE;
     if (mayBeLate && impact.effect() == Impact.Effect.LATE && behavior.function().isQueued()) {
-      return Provision.of(Requirement.Status.MET, "Its work waits while " + component + " is down.")
-          .at(impact.evidence());
+      return Provision.of(Requirement.Status.MET, whileDown(component)).at(impact.evidence());
     }
     if (mayBeLate && impact.effect() == Impact.Effect.STOPS && mayBeQueued(component)) {
       return Provision.unknownNeed(behavior, component);
@@ -75,7 +78,7 @@ final class AvailabilityCheck {
       case DEGRADED -> met("It works without " + component + ".");
       case LATE ->
           mayBeLate
-              ? met("Its work waits while " + component + " is down.")
+              ? met(whileDown(component))
               : ofOwnWorker()
                   .orElseGet(
                       () ->
@@ -92,17 +95,40 @@ final class AvailabilityCheck {
         && behavior.function().starts().stream().allMatch(it -> it.evidence().isEmpty());
   }
 
+  private String whileDown(String component) {
+    Cell cell = Grid.of(design).cell(behavior.name(), component);
+    return (cell.says(Outcome.LATE) ? "Its work waits" : "It accepts work")
+        + " while "
+        + component
+        + " is down.";
+  }
+
   private Provision met(String have) {
-    return analysis
-        .unsettledOutage(fault, behavior.row())
-        .map(it -> Provision.unknownNeed(behavior, it))
+    return column
+        .doubt(it -> isUnsettled(it) && analysis.outage(it.component(), fault).isPresent())
         .orElseGet(() -> Provision.of(Requirement.Status.MET, have).at(impact.evidence()));
+  }
+
+  /**
+   * Whether it is open if the function waits. It may be known not to, whatever becomes of the work.
+   */
+  private boolean isUnsettled(Cell cell) {
+    return cell.isEstablished() || !behavior.row().settles(cell.component());
   }
 
   private Provision unmet(String opening) {
     String component = impact.component();
     if (impact.isEstablished()) {
-      return gap(opening, component, impact.certain());
+      Cell cell = Grid.of(design).cell(behavior.name(), component);
+      return gap(
+          switch (cell.outcome().filter(cell::says).orElse(Outcome.STOPS)) {
+            case WRONG_ANSWER -> "It gives a wrong or empty answer without ";
+            case LOSES_WORK -> "It can lose work without ";
+            case PARKS_WORK -> "It parks its work in an error queue without ";
+            default -> opening;
+          },
+          component,
+          impact.certain());
     }
     return behavior.row().settles(component)
         ? unknownOutage()
@@ -167,6 +193,10 @@ final class AvailabilityCheck {
    * Checks the requirement that the function refuses work when a dependency is unreachable (CP).
    */
   Provision refusing() {
+    return column.wrongAnswer().orElseGet(this::waiting);
+  }
+
+  private Provision waiting() {
     TradeOff tradeOff = behavior.tradeOff();
     if (!tradeOff.hasDependencies()) {
       return withoutDependencies();
@@ -175,7 +205,7 @@ final class AvailabilityCheck {
     if (tradeOff.awaited().isEmpty() && tradeOff.caller() == TradeOff.Caller.NONE) {
       return Provision.of(Requirement.Status.NOT_CHECKED, "It has no caller that it could refuse.");
     }
-    if (!tradeOff.isCertain()) {
+    if (!isChoiceCertain()) {
       return unknownChoice();
     }
     if (tradeOff.awaited().isEmpty()) {
@@ -201,26 +231,51 @@ final class AvailabilityCheck {
     if (!tradeOff.awaited().isEmpty() && mayBeQueued(tradeOff.awaited().get(0).component())) {
       return unknownChoice();
     }
-    if (!tradeOff.isCertain()
-        && tradeOff.awaited().stream().noneMatch(ComponentNeed::isEstablished)) {
+    if (!isChoiceCertain() && tradeOff.awaited().stream().noneMatch(ComponentNeed::isEstablished)) {
       return unknownChoice();
     }
     if (tradeOff.awaited().isEmpty()) {
-      return Provision.of(
-              Requirement.Status.MET, "It does not wait for " + names(tradeOff.deferred()) + ".")
-          .at(evidence(tradeOff.deferred()));
+      return column
+          .doubt(Cell::isEstablished)
+          .orElseGet(
+              () ->
+                  Provision.of(
+                          Requirement.Status.MET,
+                          "It does not wait for " + names(tradeOff.deferred()) + ".")
+                      .at(evidence(tradeOff.deferred())));
     }
-    List<ComponentNeed> awaited = preferCertain(tradeOff.awaited());
+    List<ComponentNeed> awaited =
+        preferCertain(
+            tradeOff.awaited().stream().filter(it -> !behavior.answersWrongly(it)).toList());
+    if (awaited.isEmpty()) {
+      return column
+          .doubt(this::isUnsettled)
+          .orElseGet(
+              () ->
+                  Provision.of(
+                          Requirement.Status.MET,
+                          "It goes on without "
+                              + names(tradeOff.awaited())
+                              + ", with a wrong or empty answer.")
+                      .at(evidence(tradeOff.awaited())));
+    }
+    boolean isCertain = awaited.get(0).certain();
     Fix fallback =
         Fix.needsDecision(
             "Queue the work for "
                 + awaited.get(0).component()
                 + ", or give its call a timeout and a fallback.");
     return Provision.gap(
-        tradeOff.isCertain(),
-        (tradeOff.isCertain() ? "It fails" : "It may fail") + " without " + names(awaited) + ".",
+        isCertain,
+        (isCertain ? "It fails" : "It may fail") + " without " + names(awaited) + ".",
         fallback,
         evidence(awaited));
+  }
+
+  private boolean isChoiceCertain() {
+    return behavior.tradeOff().isCertain()
+        || (behavior.tradeOff().awaited().isEmpty()
+            && column.cells().allMatch(Cell::isEstablished));
   }
 
   private static Provision withoutDependencies() {
@@ -233,9 +288,7 @@ final class AvailabilityCheck {
         behavior,
         Stream.concat(
                 behavior.tradeOff().awaited().stream().map(ComponentNeed::component),
-                DependencyGraph.of(design).nodes().stream()
-                    .map(RuleSubject::id)
-                    .filter(it -> !behavior.row().settles(it)))
+                column.cells().filter(it -> !it.isEstablished()).map(Cell::component))
             .findFirst()
             .orElseThrow());
   }

@@ -1,5 +1,7 @@
 package godmode.core.judgment.promise;
 
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.FunctionBehavior;
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.design.DeclaredNeeds;
@@ -44,12 +46,25 @@ record Provision(
 
   /** The result for a requirement that depends on a guess about what a function needs. */
   static Provision unknownNeed(FunctionBehavior behavior, String component) {
-    return unknown(
-            "It is unknown whether it needs " + component + ".",
-            "If it does, list %s under %s in the design record, or else under 'unaffected' beside that."
-                .formatted(
-                    component,
-                    DesignRecordKey.of(DeclaredNeeds.Outcome.STOPS.field(), behavior.name())))
+    return unknownNeed(behavior.name(), component)
         .at(behavior.need(component).map(it -> it.step().evidence()).orElse(List.of()));
+  }
+
+  private static Provision unknownNeed(String function, String component) {
+    return unknown(
+        "It is unknown whether it needs " + component + ".",
+        "If it does, list %s under %s in the design record, or else under 'unaffected' beside that."
+            .formatted(
+                component, DesignRecordKey.of(DeclaredNeeds.Outcome.STOPS.field(), function)));
+  }
+
+  static Provision unknownNeed(Cell cell) {
+    return cell.need().filter(ComponentNeed::isEstablished).isEmpty()
+        ? unknownNeed(cell.function(), cell.component()).at(cell.evidence())
+        : unknown(
+                "It is not confirmed what happens without " + cell.component() + ".",
+                "Answer that in 'godmode distributed --cap', or under %s in the design record."
+                    .formatted(DesignRecordKey.of("functions.*.without", cell.function())))
+            .at(cell.evidence());
   }
 }

@@ -11,12 +11,14 @@ import godmode.core.analysis.failure.FaultWords;
 import godmode.core.analysis.failure.Loss;
 import godmode.core.analysis.failure.OrdinaryLosses;
 import godmode.core.analysis.failure.StoreAnalysis;
+import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.ErasureAtStart;
 import godmode.core.analysis.function.FunctionBehavior;
 import godmode.core.analysis.function.WeakStore;
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.analysis.remedy.Remedies;
+import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.Design;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.judgment.requirement.Requirement;
@@ -44,10 +46,15 @@ final class WorkCheck {
 
   /** Returns the worst known way to lose work, or else what is unknown about it. */
   Provision loss() {
+    ColumnCheck column = new ColumnCheck(design, behavior.name());
     if (behavior.canLose().equals(Optional.of(false))) {
-      return Provision.of(
-          Requirement.Status.MET,
-          "No crash or restart loses data of its stores or one of its messages.");
+      return column
+          .doubt(it -> it.outcome().equals(Optional.of(DeclaredNeeds.Outcome.LOSES_WORK)))
+          .orElseGet(
+              () ->
+                  Provision.of(
+                      Requirement.Status.MET,
+                      "No crash or restart loses data of its stores or one of its messages."));
     }
     Stream<Provision> messageLosses =
         behavior.deliveries().stream()
@@ -57,8 +64,11 @@ final class WorkCheck {
             .flatMap(
                 delivery -> delivery.whole().losses().stream().map(cause -> lost(delivery, cause)));
     return Stream.of(
+            column.losses(it -> it.author() != Cell.Author.FILES),
             behavior.storeLosses().stream().map(this::lost),
             messageLosses,
+            // The loss of a message says the same as a traced cell, and has a more exact fix.
+            column.losses(it -> it.author() == Cell.Author.FILES),
             behavior.weakStores().stream().filter(WeakStore::certain).map(this::lost))
         .flatMap(it -> it)
         .min(Comparator.comparing(Provision::status))

@@ -1,0 +1,77 @@
+package godmode.core.judgment.promise;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
+import godmode.core.analysis.remedy.Fix;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.assembly.design.Design;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the cells of a function that speak against a requirement. */
+final class ColumnCheck {
+  private final List<Cell> cells;
+
+  ColumnCheck(Design design, String function) {
+    this.cells = Grid.of(design).column(function);
+  }
+
+  Stream<Cell> cells() {
+    return cells.stream();
+  }
+
+  /** The outages in which accepted work is known to be lost. */
+  Stream<Provision> losses(Predicate<Cell> counts) {
+    return saying(Outcome.LOSES_WORK)
+        .filter(counts)
+        .map(
+            it ->
+                Provision.gap(
+                    it.certain(),
+                    "It "
+                        + (it.certain() ? "can" : "may")
+                        + " lose work while "
+                        + it.component()
+                        + " is down.",
+                    Fix.needsDecision(
+                        "Keep the work in an outbox or a durable queue until "
+                            + it.component()
+                            + " has taken it, or refuse it while "
+                            + it.component()
+                            + " is down."),
+                    it.evidence()));
+  }
+
+  Optional<Provision> wrongAnswer() {
+    return saying(Outcome.WRONG_ANSWER)
+        .findFirst()
+        .map(
+            it ->
+                Provision.gap(
+                    it.certain(),
+                    "It gives a wrong or empty answer without " + it.component() + ".",
+                    Fix.needsDecision(
+                        "Return an error if the call to " + it.component() + " fails."),
+                    it.evidence()));
+  }
+
+  private Stream<Cell> saying(Outcome outcome) {
+    return cells().filter(it -> it.says(outcome) && !isInDoubt(it));
+  }
+
+  /** Empty if none of the cells that matter is a guess, or is undercut by another answer. */
+  Optional<Provision> doubt(Predicate<Cell> matters) {
+    return cells()
+        .filter(it -> isInDoubt(it) && matters.test(it))
+        .max(Comparator.comparing(Cell::isAffected))
+        .map(Provision::unknownNeed);
+  }
+
+  private static boolean isInDoubt(Cell cell) {
+    return !cell.isEstablished()
+        || cell.disagreesWith().filter(it -> it.author() == Cell.Author.PERSON).isPresent();
+  }
+}

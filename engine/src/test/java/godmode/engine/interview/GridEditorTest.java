@@ -1,0 +1,325 @@
+package godmode.engine.interview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.assembly.design.Design;
+import godmode.core.judgment.promise.FunctionRequirements;
+import godmode.core.judgment.requirement.Requirement;
+import godmode.engine.Shop;
+import godmode.engine.session.Session;
+import godmode.record.DesignRecordWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The code of "book" is followed to the end, whereas that of "report" is not there. */
+class GridEditorTest {
+  private static final String RECORD = ".godmode/hotel.design.yaml";
+  @TempDir private Path folder;
+  private Shop hotel;
+  private Session session;
+  private GridEditor editor;
+
+  @BeforeEach
+  void writeHotel() throws IOException {
+    hotel =
+        new Shop(folder)
+            .with(
+                "compose.yaml",
+                """
+    name: hotel
+    services:
+      desk: {build: ./desk, ports: ["80:80"], environment: {ROOMS_URL: "http://rooms"}}
+      rooms: {build: ./rooms, environment: {DATABASE_URL: "postgresql://db/app"}}
+      reports:
+        image: acme/reports:1
+        ports: ["81:80"]
+        environment: {SEARCH_URL: "http://search", REDIS_URL: "redis://cache"}
+      search: {image: "acme/search:1", environment: {ES_URL: "http://index:9200"}}
+      pdf.worker: {image: "acme/pdf:1", environment: {REDIS_URL: "redis://cache"}}
+      index: {image: "elasticsearch:8.15.0"}
+      db: {image: "postgres:17", volumes: ["db:/var/lib/postgresql/data"]}
+      cache: {image: "redis:7"}
+      bus: {image: "rabbitmq:4"}
+      grafana: {image: "grafana/grafana:11.0.0"}
+    volumes: {db: {}}
+    """)
+            .with(
+                RECORD,
+                """
+    schema: 1
+    functions:
+      book: {covers: [POST /bookings], may-lose: false, unreachable: continue, on-failure: may-be-late}
+      report: {covers: [reports], may-lose: false, unreachable: refuse, on-failure: keeps-working}
+    data:
+      rooms: {stores: [db], backup: a nightly dump}
+    """);
+    application("desk", "/bookings", "requests", "requests.post('http://rooms/holds')");
+    application(
+        "rooms",
+        "/holds",
+        "psycopg2",
+        "psycopg2.connect('postgresql://db/app').cursor().execute('insert into holds values (1)')");
+    open();
+  }
+
+  private void application(String name, String route, String library, String call)
+      throws IOException {
+    hotel
+        .with(name + "/Dockerfile", "FROM python:3.12\nCOPY . .\nCMD python app.py\n")
+        .with(name + "/requirements.txt", "flask\n" + library)
+        .with(
+            name + "/app.py",
+            """
+    import %s
+    from flask import Flask
+    app = Flask(__name__)
+    @app.post("%s")
+    def handle():
+        %s
+        return "ok"
+    """
+                .formatted(library, route, call));
+  }
+
+  private void open(String... settings) throws IOException {
+    session = hotel.session(settings);
+    editor = new GridEditor(session, () -> {});
+  }
+
+  private void saveAndOpen() throws IOException {
+    hotel.with(
+        RECORD,
+        DesignRecordWriter.withoutDroppedEntries(
+            DesignRecordWriter.apply(hotel.text(RECORD), session.answers().answered())));
+    open();
+  }
+
+  private Cell cell(String function, String component) {
+    return editor.grid().cell(function, component);
+  }
+
+  private static String shown(Cell cell) {
+    return (cell.component()
+            + " "
+            + cell.outcome().map(Outcome::name).orElse("")
+            + (cell.isEstablished() ? "" : "?")
+            + " "
+            + cell.note())
+        .strip();
+  }
+
+  private List<String> column(String function) {
+    return editor.grid().column(function).stream().map(GridEditorTest::shown).toList();
+  }
+
+  private Requirement requirement(String function, Requirement.Kind kind) {
+    Design design = editor.design();
+    return design.functions().stream()
+        .filter(it -> it.name().equals(function))
+        .flatMap(it -> new FunctionRequirements(design, it).all().stream())
+        .filter(it -> it.kind() == kind)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Optional<String> type(String function, String text) {
+    return new NeedsEditor(session, () -> {}).correct(function, text);
+  }
+
+  @Test
+  void only_followed_code_rules_a_component_out_and_the_rest_is_guessed() {
+    assertThat(column("book"))
+        .contains("desk STOPS", "rooms STOPS", "db STOPS", "search UNAFFECTED", "bus ?");
+    assertThat(column("report"))
+        .containsExactlyInAnyOrder(
+            "reports STOPS",
+            "search STOPS?",
+            "index STOPS?",
+            "cache STOPS?",
+            "db STOPS?",
+            "pdf.worker LATE?",
+            "desk UNAFFECTED?",
+            "rooms UNAFFECTED?",
+            "bus ?");
+  }
+
+  @Test
+  void a_traced_cell_behind_an_overruled_one_stays_but_decides_no_requirement() {
+    type("book", "optional rooms, not bus");
+    assertThat(cell("book", "rooms").disagreesWith().map(GridEditorTest::shown))
+        .contains("rooms STOPS");
+    assertThat(shown(cell("book", "db"))).isEqualTo("db STOPS");
+    assertThat(cell("book", "db").disagreesWith().map(GridEditorTest::shown))
+        .contains("db DEGRADED");
+    assertThat(requirement("book", Requirement.Kind.FUNCTION_PARTITION).status())
+        .isEqualTo(Requirement.Status.UNKNOWN);
+    type("book", "optional db");
+    assertThat(requirement("book", Requirement.Kind.FUNCTION_PARTITION).status())
+        .isEqualTo(Requirement.Status.MET);
+  }
+
+  @Test
+  void lost_work_breaks_the_requirement_to_lose_nothing_but_parked_work_does_not() {
+    type("book", "parked search, not bus");
+    assertThat(requirement("book", Requirement.Kind.FUNCTION_LOSS).status())
+        .isEqualTo(Requirement.Status.MET);
+    type("book", "lost search");
+    Requirement loss = requirement("book", Requirement.Kind.FUNCTION_LOSS);
+    assertThat(loss.status()).isEqualTo(Requirement.Status.BROKEN);
+    assertThat(loss.have()).isEqualTo("It can lose work while search is down.");
+    assertThat(loss.change()).isPresent();
+  }
+
+  @Test
+  void a_wrong_answer_is_neither_working_nor_refusing() {
+    editor.grid().components().forEach(it -> editor.setRow(it, Outcome.DEGRADED));
+    assertThat(requirement("report", Requirement.Kind.FUNCTION_AVAILABILITY).status())
+        .isEqualTo(Requirement.Status.MET);
+    type("report", "wrong search");
+    for (Requirement.Kind kind :
+        List.of(Requirement.Kind.FUNCTION_AVAILABILITY, Requirement.Kind.FUNCTION_PARTITION)) {
+      assertThat(requirement("report", kind).status()).isEqualTo(Requirement.Status.BROKEN);
+      assertThat(requirement("report", kind).have())
+          .startsWith("It gives a wrong or empty answer without search");
+    }
+  }
+
+  @Test
+  void typed_notes_are_saved_and_removed() throws IOException {
+    type("report", "wrong search, parked pdf");
+    type("report", "note pdf: Ops replay it, not us: see #ops");
+    assertThat(type("report", "note nobody: text"))
+        .contains("No service or store matches 'nobody'.");
+    saveAndOpen();
+    assertThat(column("report"))
+        .contains(
+            "search WRONG_ANSWER",
+            "index WRONG_ANSWER?",
+            "pdf.worker PARKS_WORK Ops replay it, not us: see #ops");
+    type("report", "note pdf");
+    saveAndOpen();
+    assertThat(hotel.text(RECORD)).doesNotContain("notes");
+  }
+
+  @Test
+  void cells_and_notes_survive_a_rename_and_a_merge() throws IOException {
+    type("report", "lost pdf, needs cache, not rooms");
+    editor.note("report", "pdf.worker", "no report");
+    editor.note("book", "pdf.worker", "no invoice");
+    saveAndOpen();
+    List<String> before = column("report");
+    FunctionEditor functions = new FunctionEditor(session, () -> {});
+    functions.rename(functions.functions().get(1), "report 2.0");
+    assertThat(column("report 2.0")).isEqualTo(before);
+    functions.merge(functions.functions().get(1), functions.functions().get(0));
+    saveAndOpen();
+    assertThat(column("book"))
+        .contains(
+            "pdf.worker LOSES_WORK no invoice; no report",
+            "cache STOPS_IN_PART",
+            "rooms STOPS_IN_PART");
+  }
+
+  @Test
+  void an_agent_settles_guesses_but_overrides_no_traced_cell() throws IOException {
+    open(
+        "functions.book.agent.bus.outcome",
+        "loses-work",
+        "functions.book.agent.bus.cites",
+        "desk/app.py:6",
+        "functions.book.agent.bus.note",
+        "no mail",
+        "functions.book.agent.rooms.outcome",
+        "degraded",
+        "functions.book.agent.rooms.cites",
+        "desk/app.py:6");
+    assertThat(column("book")).contains("bus LOSES_WORK no mail", "rooms STOPS");
+    assertThat(cell("book", "bus").author()).isEqualTo(Cell.Author.AGENT);
+    assertThat(cell("book", "rooms").disagreesWith().map(Cell::author)).contains(Cell.Author.AGENT);
+    assertThat(requirement("book", Requirement.Kind.FUNCTION_LOSS).status())
+        .isEqualTo(Requirement.Status.BROKEN);
+    editor.confirm("book", "bus");
+    assertThat(cell("book", "bus").author()).isEqualTo(Cell.Author.PERSON);
+    assertThat(cell("book", "bus").note()).isEqualTo("no mail");
+  }
+
+  @Test
+  void any_edits_change_only_what_they_name_and_no_requirement_contradicts_a_cell()
+      throws IOException {
+    Random random = new Random(1);
+    List<String> rows = editor.grid().components();
+    for (int i = 0; i < 400; i++) {
+      String function = random.nextBoolean() ? "book" : "report";
+      String component = rows.get(random.nextInt(rows.size()));
+      Outcome outcome = Outcome.values()[random.nextInt(Outcome.values().length)];
+      Grid before = editor.grid();
+      if (i % 40 == 39) {
+        editor.confirmColumn(function);
+        assertThat(before.column(function))
+            .filteredOn(it -> it.outcome().isPresent())
+            .isNotEmpty()
+            .allMatch(it -> cell(function, it.component()).says(it.outcome().orElseThrow()));
+        assertThat(editor.grid().column(function))
+            .isEqualTo(Grid.of(session.review().shownDesign()).column(function));
+      } else {
+        if (random.nextBoolean()) {
+          editor.takeBack(function, component);
+          assertThat(cell(function, component).author()).isEqualTo(Cell.Author.FILES);
+        } else {
+          editor.set(function, component, outcome);
+          assertThat(cell(function, component).says(outcome)).isTrue();
+        }
+        assertThat(establishedBeside(editor.grid(), function, component))
+            .as("edit %d", i)
+            .isEqualTo(establishedBeside(before, function, component));
+      }
+      assertThat(editor.grid().components()).isEqualTo(rows);
+      assertRequirementsAgree(function);
+    }
+    List<String> unsaved = column("report");
+    saveAndOpen();
+    assertThat(column("report")).isEqualTo(unsaved);
+  }
+
+  private static List<String> establishedBeside(Grid grid, String function, String component) {
+    return grid.components().stream()
+        .flatMap(it -> grid.row(it).stream())
+        .filter(
+            it ->
+                it.isEstablished()
+                    && !(it.function().equals(function) && it.component().equals(component)))
+        .map(it -> it.function() + " " + shown(it))
+        .toList();
+  }
+
+  /** Every component runs once, so each cell is what the failure of an instance does. */
+  private void assertRequirementsAgree(String function) {
+    boolean losesNothing = !requirement(function, Requirement.Kind.FUNCTION_LOSS).status().isGap();
+    boolean isAvailable =
+        requirement(function, Requirement.Kind.FUNCTION_AVAILABILITY).status()
+            == Requirement.Status.MET;
+    boolean keepsChoice =
+        requirement(function, Requirement.Kind.FUNCTION_PARTITION).status()
+            == Requirement.Status.MET;
+    Outcome againstChoice = function.equals("book") ? Outcome.STOPS : Outcome.WRONG_ANSWER;
+    assertThat(editor.grid().column(function))
+        .as("%s", column(function))
+        .noneMatch(it -> losesNothing && it.says(Outcome.LOSES_WORK))
+        .noneMatch(
+            it ->
+                isAvailable
+                    && (!it.isEstablished()
+                        || it.says(Outcome.STOPS)
+                        || it.says(Outcome.WRONG_ANSWER)))
+        .noneMatch(it -> keepsChoice && it.says(againstChoice) && !it.component().equals("desk"));
+  }
+}
