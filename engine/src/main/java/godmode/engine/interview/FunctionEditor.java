@@ -56,7 +56,7 @@ public final class FunctionEditor {
 
   /** The functions on the map, in their order. */
   public List<UserFunction> functions() {
-    return UserFunctions.of(session.review().shownDesign());
+    return UserFunctions.of(session.answers().shownDesign());
   }
 
   /** The entry points that no function covers. */

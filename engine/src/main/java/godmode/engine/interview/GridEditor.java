@@ -38,7 +38,7 @@ public final class GridEditor {
 
   /** The deployment that the grid is about. */
   public Design design() {
-    return session.review().shownDesign();
+    return session.answers().shownDesign();
   }
 
   public Optional<String> set(String function, String component, Outcome outcome) {
@@ -131,7 +131,7 @@ public final class GridEditor {
             .flatMap(it -> DesignRecordSchema.check(it.getKey(), it.getValue()).stream())
             .findFirst();
     if (problem.isEmpty() && !values.isEmpty()) {
-      session.answers().answer(values, Map.of());
+      session.answers().answerCells(values);
       onChange.run();
     }
     return problem;

@@ -1,7 +1,10 @@
 package godmode.engine.session;
 
+import godmode.core.analysis.function.UserFunction;
+import godmode.core.analysis.function.UserFunctions;
 import godmode.core.assembly.design.DeclaredFunction;
 import godmode.core.assembly.design.DeclaredValues;
+import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.facts.fact.FactOrigin;
 import godmode.core.judgment.review.ChosenDeployment;
@@ -59,6 +62,11 @@ public final class SessionAnswers {
 
   private DeclaredValues declared;
   private Review review;
+
+  /** The shown design with edits of cells that {@link #review} does not include yet. */
+  private Optional<Unreviewed> unreviewed = Optional.empty();
+
+  record Unreviewed(Design design, DeclaredValues values) {}
 
   /** Reviews the design record together with the supplied answers. */
   SessionAnswers(
@@ -126,7 +134,7 @@ public final class SessionAnswers {
     List<RunNotice> notices = FallbackAnswers.rest(review, suppliedAnswers.notKnown());
     if (!notices.isEmpty()) {
       remarks.addAll(notices);
-      review = reviewed(declared);
+      reviewAgain();
     }
   }
 
@@ -136,7 +144,35 @@ public final class SessionAnswers {
   }
 
   void reviewAgain() {
+    unreviewed = Optional.empty();
     review = reviewed(declared);
+  }
+
+  /**
+   * Records checked answers about cells of the grid. They change nothing in a design but its
+   * functions, so the review of all deployments, which is too slow for each key, waits until
+   * somebody reads it.
+   */
+  public void answerCells(Map<String, String> valuesByPath) {
+    Design shown = shownDesign();
+    if (!UserFunctions.of(shown).stream().allMatch(UserFunction::isConfirmed)) {
+      answer(valuesByPath, Map.of());
+      return;
+    }
+    Map<String, DeclaredValues.Declared> scalars = new LinkedHashMap<>();
+    valuesByPath.forEach((path, text) -> scalars.putAll(answer(path, text)));
+    DeclaredValues edits = DeclaredValues.of(scalars);
+    declared = declared.overriddenBy(edits);
+    // The values of a review lack the answers that have expired.
+    DeclaredValues values =
+        unreviewed.map(Unreviewed::values).orElse(review.declared()).overriddenBy(edits);
+    unreviewed =
+        Optional.of(new Unreviewed(shown.withFunctions(DeclaredFunction.allOf(values)), values));
+  }
+
+  /** The deployment that the interview shows, with all answers so far. */
+  public Design shownDesign() {
+    return unreviewed.map(Unreviewed::design).orElseGet(review::shownDesign);
   }
 
   private Map<String, DeclaredValues.Declared> answer(String path, String text) {
@@ -158,17 +194,20 @@ public final class SessionAnswers {
   public record State(
       DeclaredValues declared,
       Review review,
+      Optional<Unreviewed> unreviewed,
       Map<String, String> answered,
       Map<String, DesignRecordWriter.Note> notes) {}
 
   public State state() {
-    return new State(declared, review, new LinkedHashMap<>(answered), new LinkedHashMap<>(notes));
+    return new State(
+        declared, review, unreviewed, new LinkedHashMap<>(answered), new LinkedHashMap<>(notes));
   }
 
   /** Goes back to where the session was. */
   public void restore(State before) {
     declared = before.declared();
     review = before.review();
+    unreviewed = before.unreviewed();
     answered.clear();
     answered.putAll(before.answered());
     notes.clear();
@@ -193,7 +232,7 @@ public final class SessionAnswers {
     declared = declared.overriddenBy(DeclaredValues.of(scalars));
     // If confirmFunctions() records something, it has reviewed already.
     if (!answersUndefinedFunction() || !confirmFunctions()) {
-      review = reviewed(declared);
+      reviewAgain();
     }
   }
 
@@ -228,7 +267,7 @@ public final class SessionAnswers {
       return false;
     }
     declared = declared.overriddenBy(DeclaredValues.of(scalars));
-    review = reviewed(declared);
+    reviewAgain();
     return true;
   }
 
@@ -260,7 +299,7 @@ public final class SessionAnswers {
     // A withdrawn answer may have hidden a value from the command line.
     suppliedAnswers.settings().forEach(answered::putIfAbsent);
     declared = DeclaredValues.of(remainingValues);
-    review = reviewed(declared);
+    reviewAgain();
   }
 
   /** Records that the values at these paths are accepted proposals, which nobody chose. */
@@ -367,6 +406,9 @@ public final class SessionAnswers {
 
   /** The review with everything that is declared so far. */
   Review review() {
+    if (unreviewed.isPresent()) {
+      reviewAgain();
+    }
     return review;
   }
 

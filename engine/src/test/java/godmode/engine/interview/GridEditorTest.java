@@ -260,7 +260,7 @@ class GridEditorTest {
     for (int i = 0; i < 400; i++) {
       String function = random.nextBoolean() ? "book" : "report";
       String component = rows.get(random.nextInt(rows.size()));
-      Outcome outcome = Outcome.values()[random.nextInt(Outcome.values().length)];
+      Outcome outcome = List.of(Outcome.values()).get(random.nextInt(Outcome.values().length));
       Grid before = editor.grid();
       if (i % 40 == 39) {
         editor.confirmColumn(function);

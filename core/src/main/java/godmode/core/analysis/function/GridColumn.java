@@ -2,6 +2,7 @@ package godmode.core.analysis.function;
 
 import godmode.core.analysis.dependency.Step;
 import godmode.core.analysis.impact.Needs;
+import godmode.core.assembly.design.AgentAnswer;
 import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
@@ -105,7 +106,8 @@ final class GridColumn {
 
   /** The milder outcome that follows if a person has overruled a component on the traced way. */
   private Optional<Cell> implied(Cell found) {
-    Optional<ComponentNeed> need = withAnswers.need(found.component());
+    Optional<ComponentNeed> need =
+        withAnswers.need(found.component()).filter(ComponentNeed::isEstablished);
     return found
         .need()
         .map(ComponentNeed::step)

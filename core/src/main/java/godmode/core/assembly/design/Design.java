@@ -347,4 +347,23 @@ public record Design(
         dismissed,
         pairs);
   }
+
+  public Design withFunctions(List<DeclaredFunction> others) {
+    return new Design(
+        id,
+        environment,
+        classification,
+        clusters,
+        services,
+        channels,
+        guards,
+        operations,
+        links,
+        flows,
+        facts,
+        installations,
+        wiring,
+        others,
+        dismissed);
+  }
 }
