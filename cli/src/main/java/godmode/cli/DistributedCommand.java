@@ -1,5 +1,7 @@
 package godmode.cli;
 
+import godmode.cli.grid.GridScreen;
+import godmode.cli.screen.FullScreen;
 import godmode.core.analysis.consistency.ConflictingAnswers;
 import godmode.core.judgment.report.AllowedDecisionValues;
 import godmode.core.judgment.report.ReportRequest;
@@ -20,6 +22,7 @@ import godmode.engine.session.Session;
 import godmode.engine.session.SessionRequest;
 import godmode.interview.AllowedAnswers;
 import godmode.interview.QuestionField;
+import godmode.templates.PlannedStoreSettings;
 import godmode.templates.SectionView;
 import godmode.templates.text.CapEnding;
 import godmode.templates.text.InterviewOpeningLine;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jline.terminal.Terminal;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -178,7 +182,10 @@ class DistributedCommand implements Callable<Integer> {
     }
     String interviewOpening = "";
     // With --restart the interview opens even without questions, to discard the saved answers.
-    if (isInteractive && (interview.hasQuestions() || answerOptions.isRestarted())) {
+    if (isInteractive
+        && (interview.hasQuestions()
+            || answerOptions.isRestarted()
+            || reopensGrid(session, sections))) {
       interviewOpening =
           InterviewOpeningLine.brief(session.review(), request(session, sections, List.of()));
       out.print(interviewOpening);
@@ -362,6 +369,24 @@ class DistributedCommand implements Callable<Integer> {
         .withColumns(context.columns())
         .inFolder(session.inRepository())
         .withSources(session.sources());
+  }
+
+  /**
+   * A person can edit a finished grid again. A run that brings its own answers must not wait for
+   * keys.
+   */
+  private boolean reopensGrid(Session session, List<ReviewSection> sections) throws IOException {
+    if (!sections.contains(ReviewSection.CAP)
+        || answerOptions.isPlain()
+        || !answerOptions.settings().isEmpty()
+        || !session.answers().fromFile().all().isEmpty()
+        || !PlannedStoreSettings.of(session.review()).isEmpty()
+        || !GridScreen.hasCells(session.review())) {
+      return false;
+    }
+    try (Terminal terminal = context.terminals().open()) {
+      return Menu.fits(terminal) && FullScreen.fits(terminal);
+    }
   }
 
   private void holdInterview(

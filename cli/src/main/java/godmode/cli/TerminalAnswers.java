@@ -1,5 +1,6 @@
 package godmode.cli;
 
+import godmode.cli.grid.GridScreen;
 import godmode.cli.screen.FullScreen;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.requirement.Requirement;
@@ -9,6 +10,7 @@ import godmode.engine.interview.TopologyCorrectionEditor;
 import godmode.interview.AnswerSource;
 import godmode.interview.AnswerSource.Progress;
 import godmode.interview.DesignAspectStatuses;
+import godmode.interview.FunctionQuestions;
 import godmode.interview.Question;
 import godmode.interview.Reply;
 import godmode.interview.advice.Recommendation;
@@ -38,6 +40,11 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
   private Optional<DeploymentStep> deploymentStep = Optional.empty();
 
   private boolean hasShownKeyHelp;
+
+  /**
+   * Whether the latest reply was a typed correction, whose effect the repeated question must show.
+   */
+  private boolean isCorrected;
 
   /** Whether the user has ended the interview early, so that nothing more is asked. */
   private boolean isFinished;
@@ -130,7 +137,12 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
               + QuestionText.plain(
                   "? details, < back, q finish now, Ctrl-D skip, Ctrl-C quit", request));
     }
-    print(QuestionText.head(question, progress, request));
+    boolean hasGrid = hasGrid();
+    Question shown =
+        hasGrid && !isCorrected
+            ? FunctionQuestions.withoutNeeds(question, mapEditor.orElseThrow().review())
+            : question;
+    print(QuestionText.head(shown, progress, request, !hasGrid));
     Optional<Reply> reply = Optional.empty();
     // The options are ready-made answers to all fields of the question at once.
     if (!question.consequences().options().isEmpty()) {
@@ -145,11 +157,21 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
         reply.orElseGet(
             () -> new QuestionScreen(question, progress, prompt, request, this::print).reply());
     isFinished |= finalReply.equals(Reply.ENOUGH);
+    isCorrected = finalReply.equals(Reply.CORRECTED);
     return finalReply;
   }
 
+  private GridScreen grid(FullScreen screen) {
+    TopologyCorrectionEditor editor = mapEditor.orElseThrow();
+    return new GridScreen(screen, editor, new GridCommands(screen, editor));
+  }
+
+  private boolean hasGrid() {
+    return hasFullScreen() && mapEditor.filter(it -> GridScreen.hasCells(it.review())).isPresent();
+  }
+
   /**
-   * Shows the map for correction.
+   * Shows the grid for correction, or else the map.
    *
    * @param hasPrevious whether the choice of a deployment was shown before
    * @return false if the user goes back to that choice
@@ -158,6 +180,11 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
   public boolean confirmMap(boolean hasPrevious) {
     if (mapEditor.isEmpty() || isFinished) {
       return true;
+    }
+    if (hasGrid()) {
+      Reply reply = onFullScreen(screen -> grid(screen).run(hasPrevious));
+      isFinished = reply.equals(Reply.ENOUGH);
+      return !reply.equals(Reply.BACK);
     }
     print(hasPrevious ? "\n" : "");
     TopologyCorrectionPrompts.Exit exit =
@@ -169,7 +196,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
 
   @Override
   public void confirmNeeds(List<String> functionNames) {
-    if (mapEditor.isPresent() && !isFinished) {
+    if (mapEditor.isPresent() && !isFinished && !hasGrid()) {
       print("\n");
       isFinished =
           new TopologyCorrectionPrompts(mapEditor.get(), prompt, request, this::print)
@@ -192,7 +219,9 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
   }
 
   private void correctCells(PageEditor editor, PagePreview.Entry entry) {
-    if (entry.is(LineId.Kind.OUTAGE)) {
+    if (hasGrid()) {
+      onFullScreen(screen -> grid(screen).at(entry.subject()).run(/* hasPrevious= */ true));
+    } else if (entry.is(LineId.Kind.OUTAGE)) {
       new CellPrompts(editor.cells(), dialog()).correct(entry.subject());
     } else {
       mapEditor.ifPresentOrElse(

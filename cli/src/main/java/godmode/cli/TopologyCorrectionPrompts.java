@@ -98,13 +98,18 @@ final class TopologyCorrectionPrompts {
         return Exit.ONWARD;
       } else {
         dialog.echo(input.text());
-        String[] words = input.text().split("\\s+", 2);
-        change(words[0].toLowerCase(Locale.ROOT), words.length > 1 ? words[1] : "");
+        if (!run(input.text(), this::show)) {
+          say(
+              "'"
+                  + input.text()
+                  + "' was not understood. Enter accepts the map, and ? lists the commands.");
+        }
       }
     }
   }
 
   private void show() {
+    out.accept("\n");
     out.accept(StoreOverviewText.of(editor.review(), request) + "\n");
     say("Is this right? Enter accepts it, and ? shows how to change it.");
   }
@@ -113,17 +118,16 @@ final class TopologyCorrectionPrompts {
     out.accept(QuestionText.plain(text, request));
   }
 
-  /**
-   * Runs one typed command.
-   *
-   * @param typed the text after the command
-   */
-  private void change(String command, String typed) {
+  /** Runs one typed command; false if the text is none. */
+  boolean run(String text, Runnable showMap) {
+    String[] parts = text.split("\\s+", 2);
+    String command = parts[0].toLowerCase(Locale.ROOT);
+    String typed = parts.length > 1 ? parts[1] : "";
     Optional<UserFunction> function = functions.find(command.equals("show") ? typed : command);
     // "show 2" shows a function, and "2 needs db" corrects it.
     if (function.isPresent() && command.matches("show|\\d+")) {
       showNeeds(function.get().name(), command.equals("show") ? "" : typed);
-      return;
+      return true;
     }
     List<UserFunction> functionsBefore = editor.functions().functions();
     try {
@@ -138,11 +142,7 @@ final class TopologyCorrectionPrompts {
           // In "gateway needs orders", the first word is a component rather than a command.
           String[] words = typed.split("\\s+", 2);
           if (!words[0].equalsIgnoreCase("needs")) {
-            say(
-                "'"
-                    + (command + " " + typed).strip()
-                    + "' was not understood. Enter accepts the map, and ? lists the commands.");
-            return;
+            return false;
           }
           new DependencyPrompts(editor, dialog).declare(command, words.length > 1 ? words[1] : "");
         }
@@ -152,8 +152,8 @@ final class TopologyCorrectionPrompts {
     }
     // A correction of the map must not change the functions that the user has already seen.
     editor.functions().retain(functionsBefore);
-    out.accept("\n");
-    show();
+    showMap.run();
+    return true;
   }
 
   /**

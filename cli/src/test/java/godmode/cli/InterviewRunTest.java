@@ -179,7 +179,7 @@ class InterviewRunTest {
 
     TypedSession ran = typing(enters(60), shop, "--cap");
 
-    assertThat(ran.everything().substring(0, ran.everything().indexOf("Is this right?")).lines())
+    assertThat(ran.everything().substring(0, ran.everything().indexOf("? guess")).lines())
         .hasSizeLessThan(12);
     assertThat(ran.out())
         .containsSubsequence("You stated no requirement", "DISTRIBUTED SYSTEM")
@@ -188,7 +188,7 @@ class InterviewRunTest {
         .containsOnlyOnce("\nVerdict: ")
         .contains("Files written:\n  .godmode/shop.design.yaml\n")
         .contains("  git commit -m \"distributed: shop")
-        .endsWith("  godmode check\n");
+        .containsSubsequence("git commit", "\nNext: Fix the greatest risk.");
   }
 
   @Test

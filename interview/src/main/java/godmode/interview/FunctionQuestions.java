@@ -110,6 +110,18 @@ public final class FunctionQuestions {
         .map(it -> new FunctionQuestions(context, it).question());
   }
 
+  /** The question without the list of needs, for a person who has seen them in the grid. */
+  public static Question withoutNeeds(Question question, Review review) {
+    AnswerConsequences full = question.consequences();
+    return FunctionBehavior.allOf(review.shownDesign()).stream()
+        .filter(it -> functionOf(question).equals(Optional.of(it.name())))
+        .findFirst()
+        .map(
+            it -> BehaviorSentences.of(it).stream().map(BehaviorSentences.Sentence::cited).toList())
+        .map(today -> question.with(new AnswerConsequences(today, full.options(), full.proposed())))
+        .orElse(question);
+  }
+
   private Question question() {
     List<String> sentences = new ArrayList<>(NeedSentences.of(behavior, context.design()));
     BehaviorSentences.of(behavior).forEach(it -> sentences.add(it.cited()));

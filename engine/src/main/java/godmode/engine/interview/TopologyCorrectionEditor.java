@@ -4,6 +4,7 @@ import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.judgment.requirement.ReviewedStore;
 import godmode.core.judgment.review.Review;
 import godmode.engine.session.Session;
+import godmode.engine.session.SessionAnswers;
 import godmode.record.DesignRecordSchema;
 import godmode.record.DesignRecordWriter;
 import java.util.LinkedHashMap;
@@ -93,6 +94,15 @@ public final class TopologyCorrectionEditor {
         .forEach(field -> notes.put(path(name, field), DesignRecordWriter.Note.ANSWERED));
     session.answers().answer(values, notes);
     saveDraft.run();
+  }
+
+  /** Returns an action that undoes all corrections that are made after this call. */
+  public Runnable checkpoint() {
+    SessionAnswers.State state = session.answers().state();
+    return () -> {
+      session.answers().restore(state);
+      saveDraft.run();
+    };
   }
 
   private static String path(String name, String field) {

@@ -42,7 +42,8 @@ public final class QuestionText {
   private QuestionText() {}
 
   /** What is asked, why now, and what was seen about it. */
-  public static String head(Question question, Progress progress, ReportRequest request) {
+  public static String head(
+      Question question, Progress progress, ReportRequest request, boolean explainsCorrections) {
     WrappingTextBuilder text = WrappingTextBuilder.of(request);
     TextColors colors = text.ink();
     String label =
@@ -74,7 +75,7 @@ public final class QuestionText {
     printFacts(question.detected(), text);
     currentBehavior.forEach(sentence -> text.item("    -", INDENT + 2, sentence));
     // What was detected about a function may be wrong, so the user is told how to correct it.
-    if (function.isPresent()) {
+    if (function.isPresent() && explainsCorrections) {
       text.paragraph(
           colors::good,
           INDENT,

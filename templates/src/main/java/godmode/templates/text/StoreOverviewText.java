@@ -141,7 +141,7 @@ public final class StoreOverviewText {
   }
 
   /** Returns the role of a store, with a question mark if it is a guess. */
-  private static String role(ReviewedStore store) {
+  public static String role(ReviewedStore store) {
     StoreRole role = StoreRole.of(store.design(), store.cluster()).orElseThrow();
     // A search engine that only holds derived data is called an index, not a cache.
     boolean isIndex = role == StoreRole.CACHE && store.cluster().type() == ComponentType.SEARCH;

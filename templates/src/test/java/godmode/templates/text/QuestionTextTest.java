@@ -48,7 +48,7 @@ class QuestionTextTest {
 
   @Test
   void a_question_shows_progress_and_lists_each_fact_once() {
-    assertThat(QuestionText.head(GATE, progress(""), ReportRequest.WHOLE))
+    assertThat(QuestionText.head(GATE, progress(""), ReportRequest.WHOLE, true))
         .isEqualTo(
             """
 
@@ -60,7 +60,9 @@ class QuestionTextTest {
 
   @Test
   void a_repeated_question_says_why_it_is_asked_again() {
-    assertThat(QuestionText.head(GATE, progress("CRASH: both cannot hold."), ReportRequest.WHOLE))
+    assertThat(
+            QuestionText.head(
+                GATE, progress("CRASH: both cannot hold."), ReportRequest.WHOLE, true))
         .contains("    CRASH: both cannot hold.\n");
   }
 

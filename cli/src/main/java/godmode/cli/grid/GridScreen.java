@@ -1,0 +1,196 @@
+package godmode.cli.grid;
+
+import godmode.cli.screen.FullScreen;
+import godmode.cli.screen.Key;
+import godmode.core.analysis.function.Cell;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.assembly.design.DeclaredValues;
+import godmode.core.judgment.report.ReportRequest;
+import godmode.core.judgment.review.Review;
+import godmode.engine.interview.TopologyCorrectionEditor;
+import godmode.interview.Reply;
+import godmode.templates.text.StoreOverviewText;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Applies keys to the grid until the person leaves it. */
+public final class GridScreen {
+  /** Each step holds a whole review in memory. */
+  private static final int UNDO_MAX = 30;
+
+  private final FullScreen screen;
+  private final TopologyCorrectionEditor editor;
+  private final Commands commands;
+  private final Deque<Step> history = new ArrayDeque<>();
+  private GridState state;
+
+  /** Runs the typed corrections. */
+  public interface Commands {
+    /**
+     * Returns what the person must be told. A correction that names no function is about this one.
+     */
+    Optional<String> run(String function, String text);
+  }
+
+  private record Step(GridState state, Runnable restoreAnswers) {}
+
+  public GridScreen(FullScreen screen, TopologyCorrectionEditor editor, Commands commands) {
+    this.screen = screen;
+    this.editor = editor;
+    this.commands = commands;
+    boolean isAllRead = StoreOverviewText.unread(editor.review(), ReportRequest.WHOLE).isEmpty();
+    state =
+        new GridState(
+            GridContent.of(editor.review().shownDesign()),
+            0,
+            0,
+            "What happens to each function while a component is down?"
+                + (isAllRead ? "" : " (i lists unread input)"));
+  }
+
+  /** Puts the cursor on the row of this component, or else on the first row. */
+  public GridScreen at(String component) {
+    state =
+        new GridState(
+            state.content(),
+            state.content().components().indexOf(component),
+            state.column(),
+            state.message());
+    return this;
+  }
+
+  public static boolean hasCells(Review review) {
+    return !GridContent.of(review.shownDesign()).isEmpty();
+  }
+
+  /** Returns {@link Reply#BACK}, {@link Reply#ENOUGH}, or {@link Reply#LEFT} to continue. */
+  public Reply run(boolean hasPrevious) {
+    while (true) {
+      Key key = screen.read(GridLayout.of(state));
+      state = state.saying("");
+      if (key.is('q')) {
+        return Reply.ENOUGH;
+      }
+      if (key.is('<') && hasPrevious) {
+        return Reply.BACK;
+      }
+      if (key instanceof Key.Typed typed) {
+        press(typed.codePoint());
+      } else {
+        Key.Control control = (Key.Control) key;
+        switch (control) {
+          case ENTER -> {
+            editor.functions().confirm();
+            return Reply.LEFT;
+          }
+          case LEAVE -> {
+            return Reply.LEFT;
+          }
+          case BACKSPACE, DELETE ->
+              edit(() -> editor.grid().takeBack(state.cell().function(), state.cell().component()));
+          default -> state = state.moved(control, GridLayout.pageRows(screen.size().getRows()));
+        }
+      }
+    }
+  }
+
+  private void press(int key) {
+    Cell cell = state.cell();
+    String function = cell.function();
+    StructureEdits structure = new StructureEdits(screen, state, editor, commands);
+    switch (key) {
+      case 'y' ->
+          edit(
+              () ->
+                  cell.outcome().isEmpty()
+                      ? Optional.of("There is no guess to confirm.")
+                      : editor.grid().confirm(function, cell.component()));
+      case 'c' -> edit(() -> editor.grid().confirmColumn(function));
+      case '.' -> edit(() -> editor.needs().correct(function, "that is all"));
+      case 'n' ->
+          line("Say what users notice. Esc cancels.", "Note: ", cell.note())
+              .ifPresent(text -> edit(() -> editor.grid().note(function, cell.component(), text)));
+      case ':' ->
+          line("For example: needs db, not redis; api needs db; correct db. Esc cancels.", ":", "")
+              .filter(text -> !text.isEmpty())
+              .ifPresent(text -> edit(() -> commands.run(function, text)));
+      case 'r' -> edit(structure::rename);
+      case 'm' -> edit(structure::merge);
+      case 'a' -> edit(structure::add);
+      case 'x' -> edit(structure::remove);
+      case 'k' -> edit(structure::setRole);
+      case 'u' -> undo();
+      case 'i' -> GridHelp.show(screen, information());
+      case '?' -> GridHelp.show(screen, GridHelp.keys());
+      case '<' -> state = state.saying("This is the first screen.");
+      default -> setOutcome(key, cell);
+    }
+  }
+
+  private void setOutcome(int key, Cell cell) {
+    Stream.of(Outcome.values())
+        .filter(it -> OutcomeWords.of(it).key() == Character.toLowerCase(key))
+        .findFirst()
+        .ifPresentOrElse(
+            outcome ->
+                edit(
+                    () ->
+                        Character.isUpperCase(key)
+                            ? editor.grid().setRow(cell.component(), outcome)
+                            : editor.grid().set(cell.function(), cell.component(), outcome)),
+            () -> state = state.saying("That key does nothing here; ? lists the keys."));
+  }
+
+  private Optional<String> line(String hint, String label, String text) {
+    return screen.line(GridLayout.whileTyping(state.saying(hint)), label, text);
+  }
+
+  private void edit(Supplier<Optional<String>> change) {
+    Step before = new Step(state, editor.checkpoint());
+    DeclaredValues answersBefore = editor.review().declared();
+    screen.show(GridLayout.busy(state));
+    String message = change.get().orElse("");
+    GridContent content = GridContent.of(editor.review().shownDesign());
+    if (content.isEmpty()) {
+      before.restoreAnswers().run();
+      state = state.saying("Nothing was changed, because no cell would be left.");
+      return;
+    }
+    if (!editor.review().declared().all().equals(answersBefore.all())) {
+      history.push(before);
+    }
+    if (history.size() > UNDO_MAX) {
+      history.removeLast();
+    }
+    state = state.showing(content).saying(message);
+  }
+
+  private void undo() {
+    if (history.isEmpty()) {
+      state = state.saying("There is nothing to undo.");
+      return;
+    }
+    Step step = history.pop();
+    step.restoreAnswers().run();
+    state = step.state().saying("The change is undone.");
+  }
+
+  private List<String> information() {
+    ReportRequest request = ReportRequest.WHOLE.withColumns(screen.size().getColumns());
+    List<String> lines = new ArrayList<>(CellText.details(state.cell()));
+    state.cell().evidence().forEach(it -> lines.add("  " + it));
+    lines.add("");
+    (StoreOverviewText.of(editor.review(), request)
+            + StoreOverviewText.unread(editor.review(), request))
+        .lines()
+        .forEach(lines::add);
+    lines.addAll(List.of("", "'" + state.cell().function() + "' covers:"));
+    state.content().columns().get(state.column()).covers().forEach(it -> lines.add("  " + it));
+    return lines;
+  }
+}
