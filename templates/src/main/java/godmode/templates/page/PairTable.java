@@ -93,7 +93,11 @@ final class PairTable {
                                     ? " (says an agent): "
                                     : ": "))
                     .orElse(""))
-            .prose(PairWords.copies(alike) + (isAllOfAgent(pair) ? " (an agent gave this row)" : PairWords.caveat(pair.exists())))
+            .prose(
+                PairWords.copies(alike)
+                    + (isAllOfAgent(pair)
+                        ? " (an agent gave this row)"
+                        : PairWords.caveat(pair.exists())))
             .states(id(pair), pair);
     return new Statement(
         id(pair),
@@ -138,7 +142,10 @@ final class PairTable {
 
   private Sentence answer(Pair pair, PairAnswer<?> answer, String words) {
     return sentence(pair, answer)
-        .prose(answer.isEstablished() ? words + (isAllOfAgent(pair) ? "" : PairWords.caveat(answer)) : "?");
+        .prose(
+            answer.isEstablished()
+                ? words + (isAllOfAgent(pair) ? "" : PairWords.caveat(answer))
+                : "?");
   }
 
   private Sentence sentence(Pair pair, PairAnswer<?> answer) {
@@ -149,6 +156,10 @@ final class PairTable {
     return LineId.Kind.PAIR.of(pair.name());
   }
 
-private static boolean isAllOfAgent(Pair pair) {
-return pair.exists().author() == Cell.Author.AGENT && pair.answers().stream().filter(Conclusion::isEstablished).allMatch(it -> it.author() == Cell.Author.AGENT && it.disagreesWith().isEmpty()); }
+  private static boolean isAllOfAgent(Pair pair) {
+    return pair.exists().author() == Cell.Author.AGENT
+        && pair.answers().stream()
+            .filter(Conclusion::isEstablished)
+            .allMatch(it -> it.author() == Cell.Author.AGENT && it.disagreesWith().isEmpty());
+  }
 }
