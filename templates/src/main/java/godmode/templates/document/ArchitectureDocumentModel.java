@@ -12,9 +12,11 @@ import godmode.templates.page.LineId;
 import godmode.templates.page.Page;
 import godmode.templates.page.Section;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * The data that the architecture document prints: the details behind the CAP analysis, for the same
@@ -29,7 +31,7 @@ import java.util.Map;
  * @param parts a diagram for each part of a large system; empty otherwise
  * @param components the table of all components
  * @param needs the requirements, with their status
- * @param risks the risks of the deployment, in the order of their rank
+ * @param risks the risks of the deployment, first those of the CAP analysis, then by rank
  * @param concerns the findings that no risk or requirement covers, and the open questions
  * @param oneHost the effect of losing the Compose host; may be empty
  * @param failures the failure modes, in groups of components
@@ -81,8 +83,12 @@ public record ArchitectureDocumentModel(
     List<LineId> fixesOnPage = fixesOnPage(inputs);
     List<RankedRisk> listed = new ArrayList<>();
     Map<Risk, String> references = new LinkedHashMap<>();
-    for (Risk risk : risks) {
-      int number = fixesOnPage.indexOf(LineId.Kind.RISK.of(risk.id())) + 1;
+    ToIntFunction<Risk> numberOnPage = it -> fixesOnPage.indexOf(LineId.Kind.RISK.of(it.id())) + 1;
+    Comparator<Risk> pageFirst =
+        Comparator.comparing((Risk it) -> numberOnPage.applyAsInt(it) == 0)
+            .thenComparingInt(numberOnPage);
+    for (Risk risk : risks.stream().sorted(pageFirst).toList()) {
+      int number = numberOnPage.applyAsInt(risk);
       // The page has no room for steps and alternatives.
       if (number == 0 || !risk.fix().steps().isEmpty() || !risk.fix().alternatives().isEmpty()) {
         listed.add(RankedRisk.of(risk, number, pathToRoot));
