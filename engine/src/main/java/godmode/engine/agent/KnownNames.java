@@ -50,11 +50,12 @@ record KnownNames(Review review) {
       return Optional.of(
           "a pair has two copies; name two components under 'between', or one store for its replicas");
     }
-    boolean isProposed =
-        Pairs.of(review.shownDesign())
-            .between(copies)
-            .filter(it -> it.copies().kind() != Pair.Kind.ADDED)
-            .isPresent();
+    Optional<Pair> pair = Pairs.of(review.shownDesign()).between(copies);
+    if (pair.flatMap(Pair::entry).filter(it -> !it.id().equals(answer.name(1))).isPresent()) {
+      return Optional.of(
+          "these copies are the pair '" + pair.orElseThrow().name() + "'; answer under that name");
+    }
+    boolean isProposed = pair.filter(it -> it.copies().kind() != Pair.Kind.ADDED).isPresent();
     return Stream.concat(
             isProposed ? Stream.<String>empty() : copies.stream(), answer.text("through").stream())
         .flatMap(it -> component(it).stream())
