@@ -6,11 +6,20 @@ import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.naming.ServiceName;
 import godmode.core.facts.vocabulary.ComponentType;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Proposes outcomes for the components to which nothing in a function is known to lead. */
 final class CellGuesses {
+  private static final Set<ComponentType> FRONTS =
+      EnumSet.of(
+          ComponentType.GATEWAY,
+          ComponentType.LOAD_BALANCER,
+          ComponentType.WEB_SERVER,
+          ComponentType.WEB_APP);
+
   private final Design design;
   private final UserFunction function;
   private final Needs row;
@@ -31,7 +40,9 @@ final class CellGuesses {
   }
 
   Guess of(String component) {
-    if (function.starts().stream().anyMatch(it -> it.access().mayPass().contains(component))) {
+    if (isFront(component)
+        && function.starts().stream()
+            .anyMatch(it -> it.through().isEmpty() && it.access().mayPass().contains(component))) {
       return new Guess(Outcome.STOPS, "requests may pass through " + component);
     }
     boolean hasNoClient =
@@ -49,6 +60,14 @@ final class CellGuesses {
                 new Guess(
                     Outcome.UNAFFECTED,
                     "no call to " + component + " was found, but the code does not rule one out"));
+  }
+
+  /** Any caller of a service may stand before it, but only a gateway or a site is likely to. */
+  private boolean isFront(String component) {
+    ServiceName name = ServiceName.of(component);
+    return name.isGateway()
+        || name.isSite()
+        || design.service(component).filter(it -> FRONTS.contains(it.type())).isPresent();
   }
 
   private boolean isOnlyDatabase(String component) {
