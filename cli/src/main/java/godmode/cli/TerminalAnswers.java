@@ -220,7 +220,10 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
 
   private void correctCells(PageEditor editor, PagePreview.Entry entry) {
     if (hasGrid()) {
-      onFullScreen(screen -> grid(screen).at(entry.subject()).run(/* hasPrevious= */ true));
+      // The subject of an arrow is "source:target".
+      String component =
+          entry.is(LineId.Kind.ARROW) ? entry.subject().split(":", 2)[1] : entry.subject();
+      onFullScreen(screen -> grid(screen).at(component).run(/* hasPrevious= */ true));
     } else if (entry.is(LineId.Kind.OUTAGE)) {
       new CellPrompts(editor.cells(), dialog()).correct(entry.subject());
     } else {
