@@ -284,7 +284,7 @@ class OneConsistencyModelTest {
   private static List<String> documented(Case one, Shown shown, Review review, String told) {
     boolean isInternal = Design.isInternalStore(review.designs(), "store");
     ReviewSection section = isInternal ? ReviewSection.LEADER : ReviewSection.CAP;
-    String decisions = isInternal ? "## Decisions" : "## Decided";
+    String decisions = isInternal ? "## Decisions" : "## Required and accepted";
     String page =
         Documents.of(
                 review,

@@ -104,7 +104,7 @@ class OutageCellsTest {
   }
 
   @Test
-  void an_answer_adds_no_arrow_and_removes_one_for_an_unaffected_component() throws IOException {
+  void an_answer_invents_no_call_and_removes_one_for_an_unaffected_component() throws IOException {
     Design design =
         services(
             "search: {covers: [videos], without: {stops: [web-client], unaffected: [rabbit]}}\n"
@@ -112,6 +112,8 @@ class OutageCellsTest {
 
     assertThat(arrows(design))
         .contains("videos --> index")
+        .contains("search -->|\"needs\"| web-client", "work -->|\"needs\"| rabbit")
+        .filteredOn(it -> !it.startsWith("search ") && !it.startsWith("work "))
         .noneMatch(it -> it.contains("web-client") || it.contains("rabbit"));
   }
 

@@ -88,24 +88,20 @@ class PageLayoutTest {
   void current_defects_are_listed_before_possible_losses() throws IOException {
     assertThat(compose("localhost"))
         .containsSubsequence(
-            "**Summary.** As configured, `kafka` cannot be reached by other containers",
-            ". Each of `orders` and `kafka` loses its data",
+            "**`kafka` cannot be reached by other containers",
+            "**Each of `orders` and `kafka` loses its data",
             "1. **`kafka` cannot be reached",
             "2. **Each of `orders` and `kafka` loses its data if its container is removed and recreated**: no persistent volume");
   }
 
   @Test
-  void one_host_is_named_once_and_gets_no_advice_to_replicate() throws IOException {
-    assertThat(compose("kafka"))
-        .containsOnlyOnce("Compose has no failover")
-        .doesNotContain("replicas");
+  void one_host_gets_no_advice_to_replicate() throws IOException {
+    assertThat(compose("kafka")).contains("## Fix").doesNotContain("replicas");
   }
 
   @Test
-  void a_decision_about_the_whole_system_is_shown_without_an_empty_column_of_reasons()
-      throws IOException {
-    assertThat(compose("kafka", "survives.failures", "0"))
-        .contains("| about | decision |\n", "| the system | may be down |");
+  void a_decision_about_the_whole_system_is_shown() throws IOException {
+    assertThat(compose("kafka", "survives.failures", "0")).contains("- the system: may be down.");
   }
 
   @Test
@@ -113,11 +109,10 @@ class PageLayoutTest {
       throws IOException {
     assertThat(cluster(3, 1))
         .contains(
-            "| function | stops without |",
-            "| task 1 | `app1` | `data1`? |",
-            "What else is needed for these functions?",
+            "| `app1` | **stops** | ? | ? |",
+            "What happens to \"task 1\" without `data1`?",
             "data1<br/>PostgreSQL")
-        .doesNotContain("| ? |", "at worst");
+        .doesNotContain("| `data1`");
   }
 
   @Test
@@ -144,7 +139,7 @@ class PageLayoutTest {
                 "0s",
                 "data.records.partition",
                 "single-copy"))
-        .contains("| `orders` | must lose nothing (**not met**) |");
+        .contains("- `orders`: must lose nothing (**not met**).");
   }
 
   @Test
@@ -152,15 +147,16 @@ class PageLayoutTest {
     StringBuilder manifests =
         new StringBuilder(WORKLOAD.formatted("data", 1, "postgres:17", "", 5432));
     List<String> settings = new ArrayList<>();
-    for (String name : List.of("cart", "search", "stock")) {
+    for (String name : List.of("cart", "search", "stock", "mail", "feed", "chat", "wiki", "news")) {
       String url = "{name: DATABASE_URL, value: \"postgresql://data:5432/app\"}";
       manifests.append(WORKLOAD.formatted(name, 1, "acme/" + name + ":1", url, 80));
       settings.addAll(List.of("functions.use " + name + ".covers", name));
+      settings.addAll(List.of("functions.use " + name + ".without.stops", "data"));
     }
     Shop repository = new Shop(folder).with("k8s/all.yaml", manifests.toString());
 
     assertThat(page(repository, settings.toArray(String[]::new)))
-        .contains("| every function |  | `data`? |", "| use cart | `cart` |");
+        .contains("| `data` | every function: **stops** |", "| `cart` | \"use cart\": **stops** |");
   }
 
   @Test
@@ -183,13 +179,10 @@ class PageLayoutTest {
   }
 
   @Test
-  void components_outside_the_table_are_named_under_their_own_heading() throws IOException {
-    String more =
-        "  consul: {image: hashicorp/consul:1.20}\n  grafana: {image: grafana/grafana:11.0.0}\n";
-
-    assertThat(page(new Shop(folder).with("compose.yaml", SHOP.formatted("kafka") + more)))
-        .contains(
-            "## Not covered\n\n- What users lose without `consul`.\n- Monitoring, such as `grafana`.");
+  void a_table_of_tautologies_is_left_out() throws IOException {
+    assertThat(compose("kafka"))
+        .contains("What happens to \"shop\" without")
+        .doesNotContain("when this is down");
   }
 
   @Test
@@ -254,21 +247,25 @@ class PageLayoutTest {
   @Test
   void a_dismissed_risk_is_named_with_its_reason() throws IOException {
     assertThat(compose("kafka", "dismissed.no-backup-found.because", "The host is backed up"))
-        .contains(
-            "- The risk `no-backup-found`, which the design record rules out: The host is backed up.");
+        .contains("- The risk `no-backup-found` is ruled out: The host is backed up.");
   }
 
   @Test
-  void services_with_replicas_are_described_as_surviving_a_failure() throws IOException {
-    assertThat(cluster(2, 3))
-        .contains("`app1` and `app2` run several instances, so the others go on if one fails");
+  void a_worker_with_a_published_port_gets_no_arrow_from_users() throws IOException {
+    assertThat(compose("kafka", "functions.index.covers", "shop")).contains("users");
+    assertThat(
+            compose(
+                "kafka", "functions.index.covers", "shop", "functions.index.without.late", "shop"))
+        .contains("| `shop` | finishes late |")
+        .doesNotContain("users");
   }
 
   @Test
-  void a_large_system_is_folded_to_the_length_of_a_page() throws IOException {
+  void a_large_system_keeps_every_named_function() throws IOException {
     String page = cluster(30, 1);
 
-    assertThat(page).contains("| task 1 |", "## Fix, in this order");
+    assertThat(page)
+        .contains("\"task 1\": **stops**", "\"task 30\": **stops**", "## Fix, in this order");
   }
 
   @Test
@@ -281,7 +278,7 @@ class PageLayoutTest {
 
     assertThat(page(shop)).contains("**not met**", "loses its data");
     assertThat(page(shop, "dismissed.data-loss:db.because", "The host mounts a disk"))
-        .contains("must lose nothing (not verified)", "rules out: The host mounts a disk")
+        .contains("must lose nothing (not verified)", "ruled out: The host mounts a disk")
         .doesNotContain("not met", "`db` loses its data", "can be lost");
   }
 
@@ -296,17 +293,16 @@ class PageLayoutTest {
                 "shop",
                 "functions.buy.without.stops",
                 "smtp"))
-        .contains("smtp<br/>no connection found");
+        .contains("\"smtp\"", "([\"buy\"])", "-->|\"needs\"|");
   }
 
   @Test
   void a_component_that_every_function_has_an_answer_about_is_covered() throws IOException {
     Shop shop = Shop.in(folder);
 
-    assertThat(page(shop, "functions.buy.covers", "web"))
-        .contains("What users lose without `cache`");
+    assertThat(page(shop, "functions.buy.covers", "web")).contains("Who uses `cache`");
     assertThat(
             page(shop, "functions.buy.covers", "web", "functions.buy.without.unaffected", "cache"))
-        .doesNotContain("What users lose without");
+        .doesNotContain("Who uses");
   }
 }

@@ -2,27 +2,44 @@ package godmode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
+import godmode.core.analysis.function.UserFunction;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.fact.SourceLocation;
+import godmode.core.facts.vocabulary.EnumSpelling;
 import godmode.core.judgment.report.ReviewSection;
 import godmode.core.judgment.review.Review;
+import godmode.core.judgment.risk.Risk;
 import godmode.engine.interview.Interview;
 import godmode.engine.interview.RepliesToRecordValues;
 import godmode.engine.interview.SessionFiles;
 import godmode.engine.session.Session;
 import godmode.interview.Question;
 import godmode.interview.Reply;
+import godmode.templates.diagram.FunctionDiagram.Arrow;
+import godmode.templates.diagram.FunctionDiagram.Meaning;
 import godmode.templates.document.Document;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.document.Documents;
+import godmode.templates.failures.ShownSystem;
 import godmode.templates.page.Line;
+import godmode.templates.page.LineId;
 import godmode.templates.page.Page;
+import godmode.templates.page.Section;
+import godmode.templates.page.Statement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -30,9 +47,28 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for the page of every repository, after a person has accepted all proposals. */
+/** What holds for the page of every repository, whatever people answer. */
 class PagePropertiesTest {
   private static final String FOLDER = "docs";
+  private static final String NOTE = "<b>a | *b*</b>";
+  private static final Map<Outcome, String> WORDS =
+      Map.of(
+          Outcome.STOPS,
+          "stop",
+          Outcome.STOPS_IN_PART,
+          "stop",
+          Outcome.WRONG_ANSWER,
+          "wrong",
+          Outcome.LOSES_WORK,
+          "lose",
+          Outcome.PARKS_WORK,
+          "error queue",
+          Outcome.LATE,
+          "late",
+          Outcome.DEGRADED,
+          "without it",
+          Outcome.UNAFFECTED,
+          "not affected");
   private static final Pattern LINK = Pattern.compile("]\\(\\.\\./([^)#]*)");
 
   static LongStream seeds() {
@@ -68,6 +104,123 @@ class PagePropertiesTest {
     }
     String other = isCompose ? RandomRepository.MANIFESTS : RandomRepository.COMPOSE;
     assertThat(citedFiles(text, page)).as(text).isNotEmpty().noneMatch(it -> it.startsWith(other));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void no_section_contradicts_the_grid(long seed, @TempDir Path folder) throws IOException {
+    Shop shop = RandomRepository.in(folder, seed);
+    String[] deployment = {"system.environment", seed % 2 == 0 ? "default" : "production"};
+    shop.with(
+        ".godmode/shop.design.yaml",
+        randomAnswers(grid(shop.session(deployment).review()), new Random(seed)));
+    Review review = shop.session(deployment).review();
+    Grid grid = grid(review);
+    Page page = Page.of(review, "");
+    List<Cell> cells = grid.components().stream().flatMap(it -> grid.row(it).stream()).toList();
+
+    assertThat(grid.functions()).anyMatch(UserFunction::isConfirmed);
+    assertThat(page.section(Section.Kind.LEAD).lines())
+        .hasSizeLessThan(3)
+        .allMatch(Statement.class::isInstance);
+    page.sections()
+        .forEach(it -> assertThat(it.lines()).extracting(Line::id).doesNotHaveDuplicates());
+    for (Line line : page.lines()) {
+      assertThat(line.markdown()).doesNotContain("<b>", "a | *");
+      assertThat(line.conclusions())
+          .as(line.plain())
+          .allMatch(it -> it.isEstablished() && agrees(it, grid));
+    }
+    cells.forEach(it -> assertShown(it, grid, page));
+  }
+
+  private static Grid grid(Review review) {
+    return Grid.of(ShownSystem.ofInterview(review).analysis().design());
+  }
+
+  private static String randomAnswers(Grid grid, Random random) {
+    StringBuilder record = new StringBuilder("schema: 1\nfunctions:\n");
+    for (String service :
+        grid.functions().stream().map(it -> it.starts().get(0).handler()).distinct().toList()) {
+      Map<String, List<String>> without = new TreeMap<>();
+      for (String component : grid.components()) {
+        if (random.nextBoolean()) {
+          without
+              .computeIfAbsent(
+                  EnumSpelling.of(List.of(Outcome.values()).get(random.nextInt(WORDS.size()))),
+                  unused -> new ArrayList<>())
+              .add(component);
+        }
+      }
+      record.append(
+          "  use %s: {covers: [%1$s], notes: {%1$s: '%s'}, may-lose: %s, needs-nothing-else: %s, without: %s}\n"
+              .formatted(
+                  service,
+                  NOTE,
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  without.toString().replace("=", ": ")));
+    }
+    return record.toString();
+  }
+
+  private static boolean agrees(Conclusion conclusion, Grid grid) {
+    if (conclusion instanceof Cell cell) {
+      return cell.equals(grid.cell(cell.function(), cell.component()));
+    }
+    if (conclusion instanceof Arrow arrow) {
+      return grid.row(arrow.to()).stream()
+          .anyMatch(
+              it -> it.isAffected() && (it.isEstablished() || arrow.meaning() != Meaning.NEEDS));
+    }
+    if (conclusion instanceof Risk risk && risk.isOutageOfComponent()) {
+      return risk.components().stream()
+          .flatMap(it -> grid.row(it).stream())
+          .anyMatch(it -> !it.says(Outcome.UNAFFECTED) && !it.says(Outcome.DEGRADED));
+    }
+    return true;
+  }
+
+  private static void assertShown(Cell cell, Grid grid, Page page) {
+    Section table = page.section(Section.Kind.OUTAGES);
+    int column = table.heads().indexOf(cell.function());
+    Optional<String> text =
+        line(page, Section.Kind.OUTAGES, LineId.Kind.OUTAGE.of(cell.component()))
+            .filter(unused -> column > 0)
+            .map(it -> it.cells().get(column).plain());
+    if (!cell.isEstablished()) {
+      assertThat(text.orElse("?")).startsWith("?").contains(cell.note());
+      return;
+    }
+    if (text.isPresent() || cell.author() == Cell.Author.PERSON) {
+      assertThat(text.orElseThrow()).contains(WORDS.get(cell.outcome().orElseThrow()), cell.note());
+    }
+    assertThat(page.section(Section.Kind.QUESTIONS).lines())
+        .filteredOn(it -> it.id().kind() == LineId.Kind.QUESTION)
+        .extracting(Line::markdown)
+        .noneMatch(
+            it ->
+                it.contains('"' + cell.function() + '"')
+                    && it.contains('`' + cell.component() + '`'));
+    if (cell.isAffected()
+        && !cell.function().endsWith(cell.component())
+        && grid.functions().stream().allMatch(UserFunction::isConfirmed)) {
+      assertThat(page.mermaid()).contains('"' + cell.component());
+    }
+    if (cell.says(Outcome.LOSES_WORK)) {
+      assertThat(
+              line(
+                      page,
+                      Section.Kind.DECISIONS,
+                      LineId.Kind.DECISION.of("function", cell.function()))
+                  .stream()
+                  .map(Line::plain))
+          .allMatch(it -> it.matches(".*(may lose work|not met|at risk|not verified).*"));
+    }
+  }
+
+  private static Optional<Line> line(Page page, Section.Kind section, LineId id) {
+    return page.section(section).lines().stream().filter(it -> it.id().equals(id)).findFirst();
   }
 
   /** Like Enter, this leaves an optional field empty if nothing is proposed for it. */

@@ -109,26 +109,23 @@ class PageTest {
         .contains(
             "| when this is down | borrow | see loans | search |",
             "| `loans` | **stops** | **stops** | ? |",
-            "| `queue` | **stops** | – | ? |",
-            "| `mailer` | answers, but finishes late | – | ? |",
+            "| `queue` | **stops** | not affected | ? |",
+            "| `mailer` | finishes late | not affected | ? |",
             // The mailer calls deliver(), whose code is missing.
-            "| `db` | ? | – | ? |",
-            "**Stops if cut off**: \"borrow\" without `queue`.",
-            "**Can be stale (EL)**: the results of work queued by \"borrow\".",
-            "**A message can arrive twice** for \"borrow\"");
+            "| `catalog` | ? | not affected | **stops** |");
   }
 
   @Test
   void a_send_whose_error_is_ignored_is_lost_and_not_late() throws IOException {
     String send = "try:\n        " + SEND + "\n    except Exception:\n        pass";
 
-    assertThat(page(send, true)).contains("| `queue` | **answers, but can lose work** | – | ? |");
+    assertThat(page(send, true)).contains("| `queue` | **can lose work** | not affected | ? |");
   }
 
   @Test
   void a_named_queue_that_is_not_durable_may_still_outlive_its_consumer() throws IOException {
     assertThat(page(SEND, false))
-        .contains("| `mailer` | answers, but may finish late | – | ? |")
+        .contains("| `mailer` | may finish late | not affected | ? |")
         .doesNotContain("is disconnected");
   }
 
@@ -143,19 +140,28 @@ class PageTest {
                 "functions.search.because",
                 "readers come at night"))
         .containsSubsequence(
-            "**Summary.**",
-            "\"search\" must keep working if one instance fails is **not met**. It stops with",
+            "**\"search\" does not keep working if one instance fails** (requirement not met). It stops with",
             "## Fix, in this order",
-            "1. **\"search\" must keep working",
-            "| search | must keep working (**not met**) | readers come at night |");
+            "1. **\"search\" does not keep working",
+            "- search: must keep working (**not met**). Reason: readers come at night.");
   }
 
   @Test
   void a_backup_declared_missing_is_not_described_as_disabled() throws IOException {
     assertThat(page(SEND, true, "data.records.no-backup", "missing"))
-        .contains(
-            "No backup of `db` is set up.",
-            "`db` may be impossible to restore**: no backup is made")
+        .contains("`db` may be impossible to restore**: no backup is made")
         .doesNotContain("switched off");
+  }
+
+  @Test
+  void a_lost_message_leads_under_the_name_of_its_function() throws IOException {
+    assertThat(page(SEND, true, "data.records.backup", "nightly dump"))
+        .contains("**\"borrow\" can lose work**. A message can be lost");
+  }
+
+  @Test
+  void an_answer_against_a_traced_call_shows_both() throws IOException {
+    assertThat(page(SEND, true, "functions.borrow.without.degraded", "queue"))
+        .contains("| `queue` | works without it (the files say: stops) |");
   }
 }

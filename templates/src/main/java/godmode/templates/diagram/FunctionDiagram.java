@@ -38,6 +38,9 @@ public final class FunctionDiagram {
   /** The key of the box for users, which no component has. */
   private static final String USERS = "";
 
+  /** Begins the key of the box for a function. */
+  private static final String FUNCTION = "the function ";
+
   /** Above this many arrows, a guessed one is left out if another arrow reaches its target. */
   private static final int ARROWS_MAX = 16;
 
@@ -110,6 +113,11 @@ public final class FunctionDiagram {
     if (hasArrow(USERS, arrows)) {
       chart.node(USERS, NodeShape.ROUND, List.of("users"));
     }
+    for (UserFunction function : grid.functions()) {
+      if (hasArrow(FUNCTION + function.label(), arrows)) {
+        chart.node(FUNCTION + function.label(), NodeShape.ROUND, List.of(function.label()));
+      }
+    }
     List<String> drawn = components.stream().filter(it -> hasArrow(it, arrows)).toList();
     drawn.forEach(
         id ->
@@ -137,6 +145,17 @@ public final class FunctionDiagram {
 
   private ComponentType type(String id) {
     return graph.node(id).map(DependencyGraph::typeOf).orElse(ComponentType.SERVICE);
+  }
+
+  /** All that the box of a component says, in one line. */
+  public String caption(String id) {
+    return label(id)
+        + design
+            .cluster(id)
+            .map(ProductNames::of)
+            .filter(it -> !it.isEmpty())
+            .map(it -> " (" + it + ")")
+            .orElse("");
   }
 
   private String label(String id) {
@@ -224,7 +243,11 @@ public final class FunctionDiagram {
     return Set.copyOf(List.of(arrow.from(), arrow.to()));
   }
 
-  /** Connects a function to each established need that no arrow links to its other components. */
+  /**
+   * Connects a function to each established need that no arrow links to its other components. A
+   * cell does not say who calls whom, so unless that is clear, the arrow starts at a box for the
+   * function.
+   */
   private void connectNeeds(UserFunction function, List<Arrow> arrows) {
     List<Cell> needs =
         grid.column(function.name()).stream()
@@ -237,29 +260,46 @@ public final class FunctionDiagram {
             .filter(ids::contains)
             .distinct()
             .toList();
+    List<String> callers =
+        needs.stream()
+            .filter(
+                it ->
+                    !isCalledOnly(it.component())
+                        && it.need().filter(need -> need.step().isPassed()).isEmpty())
+            .map(Cell::component)
+            .toList();
+    String box = FUNCTION + function.label();
     for (Cell need : needs) {
       String id = need.component();
-      if (!need.isEstablished() || handlers.isEmpty() || handlers.contains(id)) {
-        continue;
-      }
       List<Arrow> links =
           arrows.stream().filter(it -> ends(it).contains(id) && ids.containsAll(ends(it))).toList();
-      String handler = handlers.get(0);
-      // A cell does not say which of several services has the need.
-      Arrow arrow =
-          new Arrow(
-              handler,
-              id,
-              Meaning.NEEDS,
-              Certainty.of(need.certainty().ground()).guessedUnless(handlers.size() == 1));
-      boolean settlesGuess =
-          arrow.isEstablished()
-              && links.stream().noneMatch(Arrow::isEstablished)
-              && arrows.removeIf(it -> it.from().equals(handler) && it.to().equals(id));
-      if (links.isEmpty() || settlesGuess) {
-        arrows.add(arrow);
+      if (!need.isEstablished()
+          || handlers.contains(id)
+          || links.stream().anyMatch(Arrow::isEstablished)) {
+        continue;
+      }
+      if (callers.size() == 1 && handlers.equals(callers) && isCalledOnly(id)) {
+        arrows.removeAll(links);
+        arrows.add(needArrow(callers.get(0), need));
+      } else if (links.isEmpty()) {
+        arrows.add(needArrow(box, need));
       }
     }
+    if (hasArrow(box, arrows)) {
+      handlers.forEach(it -> arrows.add(needArrow(box, grid.cell(function.name(), it))));
+    }
+  }
+
+  private static Arrow needArrow(String from, Cell cell) {
+    return new Arrow(
+        from,
+        cell.component(),
+        cell.says(Outcome.DEGRADED) ? Meaning.USES : Meaning.NEEDS,
+        Certainty.of(cell.certainty().ground()));
+  }
+
+  private boolean isCalledOnly(String id) {
+    return type(id).keepsState() || type(id) == ComponentType.EXTERNAL_SERVICE;
   }
 
   /** A published port alone does not show that users wait for a service: it may be a debugger's. */
@@ -267,6 +307,9 @@ public final class FunctionDiagram {
     Cell own = grid.cell(function.name(), start.handler());
     return start.by() == SystemFunction.Cause.REQUEST
         && start.access().isShown()
+        && (!start.isCauseGuessed()
+            || !start.through().isEmpty()
+            || (function.isConfirmed() && graph.isExposed(start.handler())))
         && own.outcome().flatMap(Outcome::edgeType).filter(it -> it != EdgeType.QUEUED).isPresent();
   }
 
@@ -289,7 +332,6 @@ public final class FunctionDiagram {
                     Meaning.USES,
                     from.equals(USERS)
                         ? graph.isExposed(next)
-                            && (!start.isCauseGuessed() || function.isConfirmed())
                         : !start.access().presumed().contains(from)));
             from = next;
           }

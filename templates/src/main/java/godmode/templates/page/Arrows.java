@@ -43,8 +43,8 @@ final class Arrows {
     Sentence sentence =
         context
             .sentence(context.definition(arrow.to()))
-            .text(arrow.isFromUsers() ? "Users reach " : arrow.from() + verb)
-            .code(arrow.to());
+            .text(arrow.isFromUsers() ? "Users reach " : diagram.caption(arrow.from()) + verb)
+            .text(diagram.caption(arrow.to()));
     return arrow.isEstablished()
         ? sentence.text(".").states(id(arrow), arrow)
         : sentence.text("? (a guess)").asks(id(arrow));

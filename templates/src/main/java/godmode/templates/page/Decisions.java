@@ -77,7 +77,7 @@ final class Decisions {
               Map.of("true", "may run twice", "false", "must not run twice")),
           new Phrase(
               FunctionPromise.UNREACHABLE,
-              Map.of("refuse", "refuses if cut off", "continue", "goes on if cut off")));
+              Map.of("refuse", "refuses if cut off", "continue", "goes on if cut off (AP)")));
 
   /**
    * The words for one field of the design record.

@@ -4,6 +4,7 @@ import godmode.core.analysis.function.Cell;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.assembly.design.FunctionPromise;
+import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.risk.Risk;
@@ -29,7 +30,7 @@ final class Lead {
                 cells(Outcome.LOSES_WORK, " can lose work"),
                 cells(Outcome.WRONG_ANSWER, " can give a wrong or empty answer"),
                 context.risks().stream()
-                    .filter(Lead::isLasting)
+                    .filter(this::isLasting)
                     .sorted(FixList.BROKEN_FIRST)
                     .map(this::risk))
             .flatMap(it -> it);
@@ -59,6 +60,11 @@ final class Lead {
     Stream<Cell> cells =
         context.grid().components().stream()
             .flatMap(it -> context.grid().row(it).stream())
+            .filter(
+                it ->
+                    it.disagreesWith()
+                        .filter(other -> other.author() == Cell.Author.PERSON)
+                        .isEmpty())
             .filter(
                 it -> it.says(outcome) && !(outcome == Outcome.LOSES_WORK && isLossDecided(it)));
     return Grouping.by(cells, Cell::component)
@@ -97,17 +103,51 @@ final class Lead {
   }
 
   /** An outage ends. Damage to data does not, and neither does a defect that needs no fault. */
-  private static boolean isLasting(Risk risk) {
+  private boolean isLasting(Risk risk) {
+    if (risk.damage() == Risk.Damage.ALL_DATA || risk.damage() == Risk.Damage.RECENT_DATA) {
+      return risk.components().stream().anyMatch(this::keepsWork);
+    }
     return risk.trigger() == Risk.Trigger.NONE
         || risk.damage().compareTo(Risk.Damage.FULL_OUTAGE) < 0;
   }
 
+  /** Nobody misses the contents of a cache, or of a broker that nothing is known to use. */
+  private boolean keepsWork(String component) {
+    return context.holdsRecords(component)
+        || context
+            .design()
+            .cluster(component)
+            .map(
+                store ->
+                    store.type() == ComponentType.BROKER
+                        && context.grid().row(component).stream()
+                            .anyMatch(it -> it.isEstablished() && it.isAffected()))
+            .orElse(true);
+  }
+
   private Statement risk(Risk risk) {
-    return context
-        .sentence(risk.evidence(), risk.component())
-        .marking(risk.components())
-        .bold(context.capitalized(risk.text().headline()))
-        .text(".")
-        .states(LineId.Kind.RISK.of(risk.id()), risk);
+    Sentence sentence =
+        context.sentence(risk.evidence(), risk.component()).marking(risk.components());
+    List<Cell> harmed = harmedBy(risk);
+    if (harmed.isEmpty()) {
+      sentence
+          .bold(context.capitalized(risk.text().headline()))
+          .prose(risk.text().cause().isEmpty() ? "" : ": " + risk.text().cause());
+    } else {
+      sentence
+          .bold(context.functionsOf(harmed) + " can lose work")
+          .prose(". " + context.capitalized(risk.text().headline()));
+    }
+    return sentence.text(".").states(LineId.Kind.RISK.of(risk.id()), risk);
+  }
+
+  /** The cells of the confirmed functions whose own messages a risk loses. */
+  private List<Cell> harmedBy(Risk risk) {
+    return context.functions().stream()
+        .filter(
+            it -> it.function().isConfirmed() && it.messageLosses().stream().anyMatch(risk::has))
+        .map(it -> context.grid().cell(it.name(), risk.component()))
+        .filter(it -> it.certain() && it.isAffected() && !isLossDecided(it))
+        .toList();
   }
 }

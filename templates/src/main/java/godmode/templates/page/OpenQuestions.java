@@ -95,7 +95,7 @@ final class OpenQuestions {
   private Stream<Question> effects(List<List<Cell>> open) {
     Stream<List<Cell>> guesses =
         open.stream()
-            .map(it -> it.stream().filter(Cell::isAffected).limit(FUNCTIONS_MAX).toList())
+            .map(it -> it.stream().filter(this::isWorthAsking).limit(FUNCTIONS_MAX).toList())
             .filter(it -> !it.isEmpty());
     return Grouping.by(guesses, context::functionsOf)
         .map(
@@ -108,6 +108,10 @@ final class OpenQuestions {
                   .text("?")
                   .asks(LineId.Kind.QUESTION.of("outage", first.component()));
             });
+  }
+
+  private boolean isWorthAsking(Cell cell) {
+    return cell.isAffected() && !context.isTautology(cell);
   }
 
   private Stream<Question> unreadCode() {

@@ -21,24 +21,29 @@ final class OutageTable {
 
   private final PageContext context;
   private final Grid grid;
+  private final List<UserFunction> functions;
   private final boolean isFolded;
 
   OutageTable(PageContext context) {
     this.context = context;
     this.grid = context.grid();
-    this.isFolded = grid.functions().size() > COLUMNS_MAX;
+    this.functions =
+        grid.functions().stream()
+            .filter(it -> grid.column(it.name()).stream().anyMatch(this::isShown))
+            .toList();
+    this.isFolded = functions.size() > COLUMNS_MAX;
   }
 
   Section section() {
     Stream<String> heads =
-        isFolded ? Stream.of("known effects") : grid.functions().stream().map(UserFunction::label);
+        isFolded ? Stream.of("known effects") : functions.stream().map(UserFunction::label);
     List<List<Cell>> rows =
         grid.components().stream()
-            .map(grid::row)
+            .map(id -> functions.stream().map(it -> grid.cell(it.name(), id)).toList())
             .filter(row -> row.stream().anyMatch(this::isShown))
             .toList();
     boolean hasNews =
-        rows.stream().flatMap(List::stream).anyMatch(it -> isShown(it) && !isTautology(it));
+        rows.stream().flatMap(List::stream).anyMatch(it -> isShown(it) && !context.isTautology(it));
     return Section.Kind.OUTAGES.table(
         Stream.concat(Stream.of("when this is down"), heads).toList(),
         hasNews ? rows.stream().map(this::row) : Stream.empty());
@@ -47,12 +52,6 @@ final class OutageTable {
   private boolean isShown(Cell cell) {
     return !cell.note().isEmpty()
         || (cell.isEstablished() && (cell.isAffected() || cell.author() != Cell.Author.FILES));
-  }
-
-  /** "If tickets is down, tickets stops." */
-  private boolean isTautology(Cell cell) {
-    return !context.function(cell).isConfirmed()
-        && cell.need().filter(it -> it.step().isStart()).isPresent();
   }
 
   private Line row(List<Cell> cells) {
@@ -81,16 +80,17 @@ final class OutageTable {
                 this::cell)
             .toList()) {
       boolean isRest =
-          cells.stream()
-              .allMatch(
-                  it ->
-                      alike.contains(it)
-                          || (isShown(it) && it.isAffected() && !alike.get(0).isAffected()));
-      String functions =
+          functions.size() == grid.functions().size()
+              && cells.stream()
+                  .allMatch(
+                      it ->
+                          alike.contains(it)
+                              || (isShown(it) && it.isAffected() && !alike.get(0).isAffected()));
+      String names =
           !isRest
               ? context.functionsOf(alike)
               : separator.isEmpty() ? "every function" : "every other function";
-      text.text(separator + functions + ": ").add(cell(alike.get(0)));
+      text.text(separator + names + ": ").add(cell(alike.get(0)));
       separator = "; ";
     }
     return text.cell();
@@ -110,16 +110,27 @@ final class OutageTable {
       text.text(" (").linked("agent").text(")");
     }
     cell.disagreesWith()
+        .filter(OutageTable::isWorthChecking)
         .ifPresent(
             other ->
                 text.text(" (")
-                    .add(
-                        context
-                            .sentence(other.evidence())
-                            .linked(other.author() == Cell.Author.AGENT ? "an agent" : "godmode")
-                            .cell())
-                    .text(" found: " + words(other) + ")"));
+                    .add(context.sentence(other.evidence()).linked(source(other)).cell())
+                    .text(": " + words(other) + ")"));
     return text.cell();
+  }
+
+  /** Readers can check a cited call or answer, but not a call that was not found. */
+  private static boolean isWorthChecking(Cell other) {
+    return other.author() != Cell.Author.FILES
+        || other.need().filter(it -> !it.step().isStart()).isPresent();
+  }
+
+  private static String source(Cell cell) {
+    return switch (cell.author()) {
+      case FILES -> "the files say";
+      case PERSON -> "another answer implies";
+      case AGENT -> "an agent says";
+    };
   }
 
   private static String words(Cell cell) {

@@ -125,6 +125,12 @@ final class PageContext {
     return Grid.of(design());
   }
 
+  /** "If tickets is down, tickets stops." */
+  boolean isTautology(Cell cell) {
+    return !function(cell).isConfirmed()
+        && cell.need().filter(it -> it.step().isStart()).isPresent();
+  }
+
   UserFunction function(Cell cell) {
     return grid().functions().stream()
         .filter(it -> it.name().equals(cell.function()))

@@ -44,9 +44,9 @@ A question mark means that the effect is not known.
 
 "Agent" marks the answer of a coding agent that no person has confirmed. It links to the cited line.
 </#if>
-<#if kind == "FIXES" && sentences?join("")?contains("†")>
+<#if kind == "FIXES">
 
-† Needs extra steps on a running system, which `godmode failures --explain` lists.
+`godmode failures --explain` lists all risks<#if sentences?join("")?contains("†")>, and the extra steps that a fix with † needs on a running system</#if>.
 </#if>
 </#if>
 </#list>
