@@ -182,7 +182,7 @@ class InterviewRunTest {
     assertThat(ran.everything().substring(0, ran.everything().indexOf("? guess")).lines())
         .hasSizeLessThan(12);
     assertThat(ran.out())
-        .containsSubsequence("You stated no requirement", "DISTRIBUTED SYSTEM")
+        .containsSubsequence("DISTRIBUTED SYSTEM", "You stated no requirement")
         .doesNotContain("Connections")
         .doesNotContain("in all: ")
         .containsOnlyOnce("\nVerdict: ")

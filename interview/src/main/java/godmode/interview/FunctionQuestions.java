@@ -34,7 +34,7 @@ public final class FunctionQuestions {
 
   /** The replies that correct what a function needs. */
   public static final String HOW_TO_CORRECT =
-      "Type 'confirm' if the guesses are right, or the names of your components, as in: needs db gateway, late kafka, not redis, that is all. Other words: partly, lost, optional; 'the rest' for all guesses; 'all' in front for every function.";
+      "Type 'confirm' if the guesses are right, or the names of your components, as in: needs db gateway, late kafka, not redis, that is all. Other words: partly, wrong, lost, parked, optional; 'the rest' for all guesses; 'all' in front for every function.";
 
   /** How many of the function's routes and listeners are named. */
   private static final int COVERS_SHOWN = 6;

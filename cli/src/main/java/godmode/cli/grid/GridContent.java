@@ -58,15 +58,8 @@ record GridContent(String deployment, List<Column> columns, List<Row> rows) {
   }
 
   long openCount() {
-    return rows.stream().flatMap(it -> it.cells().stream()).filter(GridContent::isOpen).count();
+    return rows.stream().flatMap(it -> it.cells().stream()).filter(Cell::isOpen).count();
   }
 
-  /** Whether the cell waits for a person's answer. */
-  static boolean isOpen(Cell cell) {
-    return !cell.isEstablished()
-        || cell.author() == Cell.Author.AGENT
-        || cell.disagreesWith()
-            .filter(it -> it.author() == Cell.Author.AGENT && cell.author() == Cell.Author.FILES)
-            .isPresent();
-  }
+  
 }

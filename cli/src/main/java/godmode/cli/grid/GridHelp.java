@@ -14,7 +14,7 @@ final class GridHelp {
   private static final String OTHER_KEYS =
       """
       y  confirms the cell              c  confirms the function's column
-      .  makes the column's bare ? fine n  adds a note in your words
+      n  adds a note in your words, such as 'the basket looks empty'
       u  undoes the last change         Backspace takes back your answer
       r  renames the function           m  merges it into another
       a  adds a function or component   x  removes a function or component

@@ -1,5 +1,6 @@
 package godmode.cli.grid;
 
+import godmode.core.analysis.function.Grid;
 import godmode.cli.screen.FullScreen;
 import godmode.cli.screen.Key;
 import godmode.core.analysis.function.Cell;
@@ -46,7 +47,7 @@ public final class GridScreen {
     boolean isAllRead = StoreOverviewText.unread(editor.review(), ReportRequest.WHOLE).isEmpty();
     state =
         new GridState(
-            GridContent.of(editor.review().shownDesign()),
+            GridContent.of(editor.grid().design()),
             0,
             0,
             "What happens to each function while a component is down?"
@@ -111,7 +112,7 @@ public final class GridScreen {
                       ? Optional.of("There is no guess to confirm.")
                       : editor.grid().confirm(function, cell.component()));
       case 'c' -> edit(() -> editor.grid().confirmColumn(function));
-      case '.' -> edit(() -> editor.needs().correct(function, "that is all"));
+      
       case 'n' ->
           line("Say what users notice. Esc cancels.", "Note: ", cell.note())
               .ifPresent(text -> edit(() -> editor.grid().note(function, cell.component(), text)));
@@ -152,16 +153,17 @@ public final class GridScreen {
 
   private void edit(Supplier<Optional<String>> change) {
     Step before = new Step(state, editor.checkpoint());
-    DeclaredValues answersBefore = editor.review().declared();
+    Grid gridBefore = editor.grid().grid();
     screen.show(GridLayout.busy(state));
     String message = change.get().orElse("");
-    GridContent content = GridContent.of(editor.review().shownDesign());
+    GridContent content = GridContent.of(editor.grid().design());
     if (content.isEmpty()) {
       before.restoreAnswers().run();
       state = state.saying("Nothing was changed, because no cell would be left.");
       return;
     }
-    if (!editor.review().declared().all().equals(answersBefore.all())) {
+    // The grid is derived anew only if something was recorded.
+if (!editor.grid().grid().equals(gridBefore)) {
       history.push(before);
     }
     if (history.size() > UNDO_MAX) {

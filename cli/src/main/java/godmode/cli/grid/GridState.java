@@ -66,7 +66,7 @@ record GridState(GridContent content, int row, int column, String message) {
     return IntStream.rangeClosed(1, count)
         .map(step -> (column * height + row + step) % count)
         .mapToObj(index -> at(index % height, index / height))
-        .filter(it -> GridContent.isOpen(it.cell()))
+        .filter(it -> it.cell().isOpen())
         .findFirst()
         .orElse(saying("No cell is open."));
   }
