@@ -1,19 +1,29 @@
 package godmode.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
-import java.nio.file.Files;import java.nio.file.Path;import org.junit.jupiter.api.io.TempDir;import org.junit.jupiter.api.BeforeEach;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class GridRunTest {
-private static final String RECORD = ".godmode/shop.design.yaml";
-private static final String DOWN = "\033[B";
-private static final String ENTERS = "\r".repeat(20);
-private static final String CTRL_C = "\003";
+  private static final String RECORD = ".godmode/shop.design.yaml";
+  private static final String DOWN = "\033[B";
+  private static final String ENTERS = "\r".repeat(20);
+  private static final String CTRL_C = "\003";
 
-private Repository shop;
+  private Repository shop;
 
-@BeforeEach void write_the_shop(@TempDir Path folder) throws IOException {
-shop = new Repository(folder.resolve("shop")).with("compose.yaml", """
+  @BeforeEach
+  void write_the_shop(@TempDir Path folder) throws IOException {
+    shop =
+        new Repository(folder.resolve("shop"))
+            .with(
+                "compose.yaml",
+                """
     name: shop
     services:
       orders:
@@ -28,76 +38,105 @@ shop = new Repository(folder.resolve("shop")).with("compose.yaml", """
       db: {image: "postgres:17", volumes: ["data:/var/lib/postgresql/data"]}
       jobs: {image: "redis:7"}
     volumes: {data: {}}
-    """).with(RECORD, """
+    """)
+            .with(
+                RECORD,
+                """
     schema: 1
     functions:
       place an order: {covers: [orders]}
       read reports: {covers: [reports]}
     """);
-}
+  }
 
-private TypedSession type(String keys) throws IOException { return TypedSession.on("xterm", keys, shop, "--cap"); }
+  private TypedSession type(String keys) throws IOException {
+    return TypedSession.on("xterm", keys, shop, "--cap");
+  }
 
-/** The last grid that was drawn before Ctrl-C, without blank lines. */
-private String gridAfter(String keys) throws IOException {
-TypedSession session = type(keys + CTRL_C);
-assertThat(session.code()).as(session.err()).isEqualTo(130);
-String all = session.everything();
-return all.substring(all.lastIndexOf('\n', all.lastIndexOf("? guess")) + 1).replaceAll("\n+", "\n").strip();
-}
+  /** The last grid that was drawn before Ctrl-C, without blank lines. */
+  private String gridAfter(String keys) throws IOException {
+    TypedSession session = type(keys + CTRL_C);
+    assertThat(session.code()).as(session.err()).isEqualTo(130);
+    String all = session.everything();
+    return all.substring(all.lastIndexOf('\n', all.lastIndexOf("? guess")) + 1)
+        .replaceAll("\n+", "\n")
+        .strip();
+  }
 
-@Test void the_manual_shows_the_real_screen() throws IOException {
-String grid = gridAfter(":wrong search\r\t");
-assertThat(Files.readString(Path.of("../docs/manual/interview.md"))).contains(grid);
-}
+  @Test
+  void the_manual_shows_the_real_screen() throws IOException {
+    String grid = gridAfter(":wrong search\r\t");
+    assertThat(Files.readString(Path.of("../docs/manual/interview.md"))).contains(grid);
+  }
 
-@Test void leaving_confirms_no_cell_and_the_questions_do_not_repeat_the_grid() throws IOException {
-assertThat(type(ENTERS).screen()).contains("Is that what you want for 'place an order'?").doesNotContain("correct this first", "without db", "? guess");
-assertThat(shop.text(RECORD)).doesNotContain("without:", "needs-nothing-else");
-}
+  @Test
+  void leaving_confirms_no_cell_and_the_questions_do_not_repeat_the_grid() throws IOException {
+    assertThat(type(ENTERS).screen())
+        .contains("Is that what you want for 'place an order'?")
+        .doesNotContain("correct this first", "without db", "? guess");
+    assertThat(shop.text(RECORD)).doesNotContain("without:", "needs-nothing-else");
+  }
 
-@Test void finishing_at_once_records_no_proposed_name() throws IOException {
-shop.with(RECORD, "schema: 1\n");
-assertThat(type("su" + "q").everything()).contains("The change is undone.");
-assertThat(shop.text(RECORD)).doesNotContain("functions");
-}
+  @Test
+  void finishing_at_once_records_no_proposed_name() throws IOException {
+    shop.with(RECORD, "schema: 1\n");
+    assertThat(type("su" + "q").everything()).contains("The change is undone.");
+    assertThat(shop.text(RECORD)).doesNotContain("functions");
+  }
 
-@Test void edits_survive_an_interruption_and_a_finished_grid_opens_again() throws IOException {
-assertThat(gridAfter("Ewnthe basket is empty\r")).contains("[wrong", "error-q");
-assertThat(shop.text(RECORD)).doesNotContain("without");
-type(ENTERS);
-assertThat(shop.text(RECORD)).containsSubsequence("wrong-answer:", "the basket is empty", "read reports:", "parks-work:");
-assertThat(gridAfter("")).contains("wrong", "error-q");
-}
+  @Test
+  void edits_survive_an_interruption_and_a_finished_grid_opens_again() throws IOException {
+    assertThat(gridAfter("Ewnthe basket is empty\r")).contains("[wrong", "error-q");
+    assertThat(shop.text(RECORD)).doesNotContain("without");
+    type(ENTERS);
+    assertThat(shop.text(RECORD))
+        .containsSubsequence(
+            "wrong-answer:", "the basket is empty", "read reports:", "parks-work:");
+    assertThat(gridAfter("")).contains("wrong", "error-q");
+  }
 
-@Test void one_key_confirms_a_cell_and_another_its_column() throws IOException {
-assertThat(gridAfter("\ty").lines().skip(1).filter(it -> it.contains("*"))).hasSize(1);
-type("c" + ENTERS);
-assertThat(shop.text(RECORD)).containsOnlyOnce("without:").containsPattern("stops: \\[.*db");
-}
+  @Test
+  void one_key_confirms_a_cell_and_another_its_column() throws IOException {
+    assertThat(gridAfter("\ty").lines().skip(1).filter(it -> it.contains("*"))).hasSize(1);
+    type("c" + ENTERS);
+    assertThat(shop.text(RECORD)).containsOnlyOnce("without:").containsPattern("stops: \\[.*db");
+  }
 
-@Test void undo_and_backspace_also_take_answers_out_of_the_draft() throws IOException {
-String before = gridAfter("");
-assertThat(gridAfter("L" + "rbuy\r" + "m\r" + "uuuu")).contains("There is nothing to undo.");
-assertThat(gridAfter("")).isEqualTo(before);
-gridAfter("l\177");
-assertThat(gridAfter("")).isEqualTo(before);
-}
+  @Test
+  void undo_and_backspace_also_take_answers_out_of_the_draft() throws IOException {
+    String before = gridAfter("");
+    assertThat(gridAfter("L" + "rbuy\r" + "m\r" + "uuuu")).contains("There is nothing to undo.");
+    assertThat(gridAfter("")).isEqualTo(before);
+    gridAfter("l\177");
+    assertThat(gridAfter("")).isEqualTo(before);
+  }
 
-@Test void functions_are_renamed_added_merged_and_dropped_in_place() throws IOException {
-TypedSession session = type("rread reports\r\025buy\r" + "a\rfind\rsearch\t\r" + "mbuy\r" + "x\r" + "x\r" + ENTERS);
-assertThat(session.everything()).contains("There is a function 'read reports' already.", "The last function cannot be dropped.");
-assertThat(shop.text(RECORD)).containsSubsequence("buy:", "covers: [orders, search]").doesNotContain("read reports", "find:");
-}
+  @Test
+  void functions_are_renamed_added_merged_and_dropped_in_place() throws IOException {
+    TypedSession session =
+        type(
+            "rread reports\r\025buy\r" + "a\rfind\rsearch\t\r" + "mbuy\r" + "x\r" + "x\r" + ENTERS);
+    assertThat(session.everything())
+        .contains(
+            "There is a function 'read reports' already.", "The last function cannot be dropped.");
+    assertThat(shop.text(RECORD))
+        .containsSubsequence("buy:", "covers: [orders, search]")
+        .doesNotContain("read reports", "find:");
+  }
 
-@Test void components_are_added_corrected_and_removed_in_place() throws IOException {
-assertThat(gridAfter("a" + DOWN + "\rstripe\r")).contains("> stripe");
-assertThat(gridAfter("astore\rmail Amazon SQS\rorders\r" + "kcache\r" + "xcomp\ru")).contains("> mail (cache)");
-assertThat(gridAfter("aservice\rfax\r" + "xcomp\r")).contains("stripe").doesNotContain("fax");
-}
+  @Test
+  void components_are_added_corrected_and_removed_in_place() throws IOException {
+    assertThat(gridAfter("a" + DOWN + "\rstripe\r")).contains("> stripe");
+    assertThat(gridAfter("astore\rmail Amazon SQS\rorders\r" + "kcache\r" + "xcomp\ru"))
+        .contains("> mail (cache)");
+    assertThat(gridAfter("aservice\rfax\r" + "xcomp\r")).contains("stripe").doesNotContain("fax");
+  }
 
-@Test void help_and_canceled_or_unknown_commands_change_nothing() throws IOException {
-TypedSession session = type("?s" + "is" + "nno\033" + "x\033" + ":frobnicate\r" + "u" + CTRL_C);
-assertThat(session.everything()).containsSubsequence("sets the whole row", "used by", "That is no correction.", "There is nothing to undo.");
-}
+  @Test
+  void help_and_canceled_or_unknown_commands_change_nothing() throws IOException {
+    TypedSession session = type("?s" + "is" + "nno\033" + "x\033" + ":frobnicate\r" + "u" + CTRL_C);
+    assertThat(session.everything())
+        .containsSubsequence(
+            "sets the whole row", "used by", "That is no correction.", "There is nothing to undo.");
+  }
 }

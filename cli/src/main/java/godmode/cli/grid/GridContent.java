@@ -4,12 +4,14 @@ import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.role.StoreRole;
 import godmode.core.assembly.design.Design;
+import godmode.core.facts.fact.RuleSubject;
 import godmode.core.judgment.requirement.ReviewedStore;
 import godmode.templates.text.StoreOverviewText;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the grid shows of a deployment. */
@@ -21,7 +23,8 @@ record GridContent(String deployment, List<Column> columns, List<Row> rows) {
    */
   record Row(String component, String role, List<Cell> cells) {}
 
-  static GridContent of(Design design) {
+  /** A service that a person added gets a row before anything is known to need it. */
+  static GridContent of(Design design, Predicate<String> isAdded) {
     Grid grid = Grid.of(design);
     Map<String, String> roles = new HashMap<>();
     ReviewedStore.all(List.of(design)).stream()
@@ -30,7 +33,10 @@ record GridContent(String deployment, List<Column> columns, List<Row> rows) {
     return new GridContent(
         design.environment().name(),
         grid.functions().stream().map(it -> new Column(it.name(), it.covers())).toList(),
-        grid.components().stream()
+        Stream.concat(
+                grid.components().stream(),
+                design.services().stream().map(RuleSubject::id).filter(isAdded))
+            .distinct()
             .map(it -> new Row(it, roles.getOrDefault(it, ""), grid.row(it)))
             .toList());
   }
@@ -60,6 +66,4 @@ record GridContent(String deployment, List<Column> columns, List<Row> rows) {
   long openCount() {
     return rows.stream().flatMap(it -> it.cells().stream()).filter(Cell::isOpen).count();
   }
-
-  
 }

@@ -1,11 +1,10 @@
 package godmode.cli.grid;
 
-import godmode.core.analysis.function.Grid;
 import godmode.cli.screen.FullScreen;
 import godmode.cli.screen.Key;
 import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
-import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.review.Review;
 import godmode.engine.interview.TopologyCorrectionEditor;
@@ -47,7 +46,7 @@ public final class GridScreen {
     boolean isAllRead = StoreOverviewText.unread(editor.review(), ReportRequest.WHOLE).isEmpty();
     state =
         new GridState(
-            GridContent.of(editor.grid().design()),
+            GridContent.of(editor.grid().design(), editor::isAddedService),
             0,
             0,
             "What happens to each function while a component is down?"
@@ -66,7 +65,7 @@ public final class GridScreen {
   }
 
   public static boolean hasCells(Review review) {
-    return !GridContent.of(review.shownDesign()).isEmpty();
+    return !GridContent.of(review.shownDesign(), service -> false).isEmpty();
   }
 
   /** Returns {@link Reply#BACK}, {@link Reply#ENOUGH}, or {@link Reply#LEFT} to continue. */
@@ -112,7 +111,7 @@ public final class GridScreen {
                       ? Optional.of("There is no guess to confirm.")
                       : editor.grid().confirm(function, cell.component()));
       case 'c' -> edit(() -> editor.grid().confirmColumn(function));
-      
+
       case 'n' ->
           line("Say what users notice. Esc cancels.", "Note: ", cell.note())
               .ifPresent(text -> edit(() -> editor.grid().note(function, cell.component(), text)));
@@ -156,14 +155,14 @@ public final class GridScreen {
     Grid gridBefore = editor.grid().grid();
     screen.show(GridLayout.busy(state));
     String message = change.get().orElse("");
-    GridContent content = GridContent.of(editor.grid().design());
+    GridContent content = GridContent.of(editor.grid().design(), editor::isAddedService);
     if (content.isEmpty()) {
       before.restoreAnswers().run();
       state = state.saying("Nothing was changed, because no cell would be left.");
       return;
     }
     // The grid is derived anew only if something was recorded.
-if (!editor.grid().grid().equals(gridBefore)) {
+    if (!editor.grid().grid().equals(gridBefore)) {
       history.push(before);
     }
     if (history.size() > UNDO_MAX) {

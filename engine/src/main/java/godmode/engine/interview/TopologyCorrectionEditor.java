@@ -73,6 +73,11 @@ public final class TopologyCorrectionEditor {
         .findFirst();
   }
 
+  /** Whether a person added a service of this name. */
+  public boolean isAddedService(String name) {
+    return session.answers().declared().text(path(name, "service")).equals(Optional.of("true"));
+  }
+
   /** Whether an earlier correction removed a component of this name. */
   public boolean isRemoved(String name) {
     return review().declared().text(path(name, "ignore")).equals(Optional.of("true"));
