@@ -1,6 +1,7 @@
 package godmode.cli;
 
 import godmode.core.assembly.evidence.Downloads;
+import godmode.core.assembly.evidence.Omission;
 import godmode.core.judgment.review.OpenDecision;
 import godmode.core.judgment.review.Review;
 import godmode.engine.UserError;
@@ -10,6 +11,7 @@ import godmode.interview.QuestionField;
 import godmode.interview.Reply;
 import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
+import godmode.templates.failures.UnreadSummary;
 import godmode.templates.text.WrappedMessage;
 import java.io.PrintWriter;
 import java.util.List;
@@ -53,6 +55,11 @@ final class StandardErrorMessages {
     if (!remote.isEmpty()) {
       say("run `godmode download` first: nothing can be reviewed without " + remote, err);
     }
+    List<String> elsewhere =
+        UnreadSummary.remote(
+            session.analysis().omissions().stream()
+                .filter(it -> it.kind() == Omission.Kind.APPLICATION));
+    elsewhere.forEach(it -> say(it, err));
     session
         .analysis()
         .topology()
@@ -61,7 +68,7 @@ final class StandardErrorMessages {
     notices(session.review(), err);
     // A defect is an internal error of godmode, which may be why nothing was found.
     boolean hasDefect = session.review().notices().stream().anyMatch(notice -> notice.defect());
-    if (remote.isEmpty()) {
+    if (remote.isEmpty() && elsewhere.isEmpty()) {
       err.println(
           "godmode: no components found: none of "
               + session.analysis().filesRead()

@@ -147,7 +147,8 @@ class FoundDeploymentsRunTest {
     assertThat(shop.command("failures").out().replaceAll("\\s+", " "))
         .containsSubsequence(
             "Production is a guess",
-            "Not read: acme/ci/.github/workflows/deploy.yml, which may deploy production (.github/workflows/release.yml:4)",
+            "What seems to be production was not read",
+            ".github/workflows/release.yml:4: acme/ci/.github/workflows/deploy.yml may deploy production",
             "Your data");
     assertThat(shop.validate("--fail-on", "warning", "--strict").code()).isZero();
   }

@@ -7,6 +7,7 @@ import godmode.core.assembly.design.DesignBuilder;
 import godmode.core.assembly.evidence.DefinedEvidence;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Evidence;
+import godmode.core.assembly.evidence.Omission;
 import godmode.core.assembly.evidence.ParseCache;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.Topology;
@@ -174,13 +175,16 @@ public final class Engine {
     List<DefinedEvidence> defined = definitions.evidence(view -> detect(view, notices));
     return new Analysis(
         SystemName.suggest(repository, folder),
-        definitions.withRemoteCalls(
+        definitions.withUnreadRivals(
             new TopologyAssembler(id -> catalog.byId(id).map(Technology::type))
-                .assemble(reassigned, defined, original, cache)),
+                .assemble(reassigned, defined, original, cache),
+            reassigned,
+            defined),
         snapshot.files().size(),
         notices,
         DevelopmentGuess.in(reassigned),
-        definitions.all());
+        definitions.all(),
+        reassigned.stream().flatMap(Omission::in).toList());
   }
 
   private List<Evidence> detect(ParsedRepository repository, List<RunNotice> notices) {
@@ -211,7 +215,10 @@ public final class Engine {
         emptyAnalysis.suggestedName(),
         new PlannedSystem(system, declared, known()).topology().orElse(emptyAnalysis.topology()),
         emptyAnalysis.filesRead(),
-        emptyAnalysis.notices());
+        emptyAnalysis.notices(),
+        List.of(),
+        List.of(),
+        emptyAnalysis.omissions());
   }
 
   /** Reviews a system that no file deploys yet, from what is declared of it. */

@@ -1,5 +1,6 @@
 package godmode.engine.analysis;
 
+import godmode.core.assembly.evidence.Omission;
 import godmode.core.assembly.evidence.Topology;
 import godmode.core.judgment.review.RunNotice;
 import godmode.formats.deploy.DeploymentDefinition;
@@ -14,6 +15,7 @@ import java.util.List;
  * @param notices internal errors
  * @param developmentGuesses the files that are taken to be for development
  * @param definitions the deployments of the configuration, or else those found in the repository
+ * @param omissions what the files deploy and the topology lacks, even if it has no deployment
  */
 public record Analysis(
     String suggestedName,
@@ -21,7 +23,8 @@ public record Analysis(
     int filesRead,
     List<RunNotice> notices,
     List<DevelopmentGuess> developmentGuesses,
-    List<DeploymentDefinition> definitions) {
+    List<DeploymentDefinition> definitions,
+    List<Omission> omissions) {
   public Analysis {
     notices = List.copyOf(notices);
     developmentGuesses = List.copyOf(developmentGuesses);
@@ -29,7 +32,7 @@ public record Analysis(
 
   /** An analysis in which no environment was guessed. */
   public Analysis(String suggestedName, Topology topology, int filesRead, List<RunNotice> notices) {
-    this(suggestedName, topology, filesRead, notices, List.of(), List.of());
+    this(suggestedName, topology, filesRead, notices, List.of(), List.of(), List.of());
   }
 
   /** The same with further notices. */
@@ -37,6 +40,6 @@ public record Analysis(
     List<RunNotice> allNotices = new ArrayList<>(notices);
     allNotices.addAll(additional);
     return new Analysis(
-        suggestedName, topology, filesRead, allNotices, developmentGuesses, definitions);
+        suggestedName, topology, filesRead, allNotices, developmentGuesses, definitions, omissions);
   }
 }

@@ -1,6 +1,7 @@
 package godmode.engine.analysis;
 
 import godmode.core.assembly.evidence.DefinedEvidence;
+import godmode.core.assembly.evidence.Deployment;
 import godmode.core.assembly.evidence.DeploymentOrigin;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Evidence;
@@ -120,14 +121,47 @@ public final class Definitions {
   }
 
   /**
-   * Notes in each deployment that production may be another one, which an unread workflow deploys.
+   * Notes in each deployment that production may be another one, which an unread workflow deploys
+   * or which consists of remote input.
    */
-  public Topology withRemoteCalls(Topology topology) {
-    List<Omission> omissions =
+  public Topology withUnreadRivals(
+      Topology topology, List<Evidence> conventional, List<DefinedEvidence> defined) {
+    List<Omission> workflows =
         remoteCalls.stream()
             .map(it -> new Omission(Omission.Kind.WORKFLOW, it.text(), it.at()))
             .toList();
-    return topology.with(topology.deployments().stream().map(it -> it.lacking(omissions)).toList());
+    Set<Omission> ofReadDeployments =
+        topology.deployments().stream()
+            .filter(Deployment::canBeStarted)
+            .flatMap(it -> it.omissions().stream())
+            .collect(Collectors.toSet());
+    Stream<Omission> remote =
+        Stream.concat(conventional.stream(), defined.stream().flatMap(it -> it.evidence().stream()))
+            .flatMap(
+                it ->
+                    Omission.in(it)
+                        .filter(unused -> !it.source().environment().isBeforeProduction()))
+            .filter(
+                it ->
+                    it.isRemote()
+                        && !ofReadDeployments.contains(it)
+                        && !Deployment.isArchived(it.at().file()))
+            .distinct()
+            .sorted(Comparator.comparing(Omission::at));
+    List<Omission> all = Stream.concat(workflows.stream(), remote).toList();
+    return topology.with(
+        topology.deployments().stream()
+            .map(it -> it.lacking(workflows, looksLikeProduction(it) ? workflows : all))
+            .toList());
+  }
+
+  /** Compose beside a cluster or a cloud needs a name or a pipeline that speaks for it. */
+  private static boolean looksLikeProduction(Deployment deployment) {
+    return deployment.canBeStarted()
+        && !deployment.environment().isBeforeProduction()
+        && (!deployment.hasCompose()
+            || deployment.environment().isNamedLikeProduction()
+            || deployment.origin().filter(it -> it.ground() != Ground.GUESSED).isPresent());
   }
 
   private static DeploymentDefinition parse(

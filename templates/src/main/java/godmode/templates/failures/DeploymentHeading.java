@@ -1,10 +1,12 @@
 package godmode.templates.failures;
 
+import godmode.core.assembly.evidence.Deployment;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Omission;
 import godmode.core.facts.fact.Ground;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.review.Review;
+import java.util.List;
 
 /** The line that says which deployment a report describes, and how that is known. */
 public final class DeploymentHeading {
@@ -36,29 +38,21 @@ public final class DeploymentHeading {
                     + (isSelected(review)
                         ? ""
                         : ". Production is a guess: confirm it with godmode init"));
-    return heading
-        + (others == 0 ? "" : " (" + SharedPhrases.count(others, "other") + ": --env)")
-        + unreadWorkflow(review, shown);
+    return heading + (others == 0 ? "" : " (" + SharedPhrases.count(others, "other") + ": --env)");
   }
 
-  private static String unreadWorkflow(Review review, Environment shown) {
-    return review.topology().deployment(shown).stream()
-        .flatMap(it -> it.omissions().stream())
-        .filter(it -> it.kind() == Omission.Kind.WORKFLOW)
-        .findFirst()
+  /** The remote input that may be production, if only a guess has chosen the shown deployment. */
+  public static List<Omission> unreadRivals(Review review, Environment shown) {
+    return review
+        .mainDeployment()
         .filter(
-            unused ->
-                !isSelected(review)
-                    && review
-                        .mainDeployment()
-                        .filter(
-                            it -> it.environment().equals(shown) && it.ground() == Ground.GUESSED)
-                        .isPresent())
-        .map(
             it ->
-                ". Not read: %s, which may deploy production (%s:%d)"
-                    .formatted(it.name(), it.at().file(), it.at().line()))
-        .orElse("");
+                it.environment().equals(shown)
+                    && it.ground() == Ground.GUESSED
+                    && !isSelected(review))
+        .flatMap(unused -> review.topology().deployment(shown))
+        .map(Deployment::unreadRivals)
+        .orElse(List.of());
   }
 
   /** Whether {@code --env} has left one of several deployments. */

@@ -3,14 +3,17 @@ package godmode.templates.failures;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Limit;
+import godmode.core.assembly.evidence.Omission;
 import godmode.core.assembly.evidence.UnreadInput;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.Grouping;
+import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.review.Review;
 import godmode.templates.ValueFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 public final class UnreadSummary {
 
   private static final int CAUSES_MAX = 2;
+  private static final int NAMES_MAX = 3;
 
   private UnreadSummary() {}
 
@@ -54,6 +58,46 @@ public final class UnreadSummary {
       lines.add("--validate --explain lists " + ValueFormat.count(unlistedCount, "other place"));
     }
     return lines;
+  }
+
+  /** A line for each kind of remote input, with what helps. */
+  public static List<String> remote(Stream<Omission> omissions) {
+    return Grouping.by(omissions, Omission::kind).flatMap(it -> remoteLine(it).stream()).toList();
+  }
+
+  private static Optional<String> remoteLine(List<Omission> alike) {
+    Omission first = alike.get(0);
+    String names =
+        SharedPhrases.some(alike.stream().map(Omission::name).distinct().toList(), NAMES_MAX);
+    Optional<String> line =
+        switch (first.kind()) {
+          case WORKFLOW ->
+              Optional.of(
+                  names
+                      + " may deploy production from another repository; give the deploy commands to godmode init");
+          case APPLICATION ->
+              Optional.of(
+                  "GitOps deploys "
+                      + names
+                      + ", whose workloads were not found here; run godmode in the repositories that have them");
+          case CHART, MODULE ->
+              Optional.of(
+                  "the source of "
+                      + names
+                      + " is not in the repository, and may have stores; run godmode download");
+          default -> Optional.empty();
+        };
+    return line.map(it -> first.at() + ": " + it);
+  }
+
+  /** The modules and applications of a deployment that no unread input names already. */
+  public static Stream<Omission> unlisted(Review review, Environment deployment) {
+    Set<SourceLocation> listed =
+        review.topology().unread().stream().map(UnreadInput::at).collect(Collectors.toSet());
+    return review.topology().deployment(deployment).stream()
+        .flatMap(it -> it.omissions().stream())
+        .filter(it -> it.kind() == Omission.Kind.MODULE || it.kind() == Omission.Kind.APPLICATION)
+        .filter(it -> !listed.contains(it.at()));
   }
 
   /** The end of a reason without words such as "db-1", so that the same advice is printed once. */

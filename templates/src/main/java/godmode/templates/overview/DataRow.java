@@ -84,6 +84,11 @@ public record DataRow(List<StoreSafety> stores, List<String> cells) {
                 .or(
                     () ->
                         data.role()
+                            .filter(
+                                unused ->
+                                    data.onNodeLoss()
+                                        .filter(it -> it.store().isProductGuessed())
+                                        .isEmpty())
                             .filter(it -> it == StoreRole.CACHE || it == StoreRole.QUEUE)
                             .map(it -> "(a " + it + ")"))
                 .orElse(""),

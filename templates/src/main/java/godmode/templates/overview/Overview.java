@@ -2,9 +2,13 @@ package godmode.templates.overview;
 
 import godmode.core.analysis.dependency.Step;
 import godmode.core.analysis.failure.Cause;
+import godmode.core.analysis.failure.FailureModel;
 import godmode.core.analysis.failure.Fault;
+import godmode.core.analysis.failure.ServiceAnalysis;
 import godmode.core.analysis.impact.Reliance;
+import godmode.core.assembly.evidence.Omission;
 import godmode.core.assembly.evidence.UnreadInput;
+import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.risk.StoreSafety;
@@ -23,47 +27,77 @@ import java.util.stream.Stream;
  * what matters most.
  *
  * @param subject which deployment it is about, and why
+ * @param unreadProduction the remote input that may be production instead, with what helps
  * @param unread the input that could not be read, with what helps
  * @param isMostlyUnread whether that input outweighs what was read, so that it must be said first
  * @param surprises the established outages that reach further than their own service
+ * @param withoutData what is said in place of the table of data if it has no row
  * @param withoutRisks what is said in place of the risks if there is none
  */
 public record Overview(
     String subject,
     boolean isOnlyDeployment,
+    List<String> unreadProduction,
     List<String> unread,
     boolean isMostlyUnread,
     List<DataRow> data,
     List<String> surprises,
     List<String> questions,
+    String withoutData,
     String withoutRisks) {
   public static Overview of(Review review, ShownSystem system) {
     SystemAnalysis analysis = system.analysis();
     List<StoreSafety> data = analysis.data();
     List<Reliance> reliances = analysis.reliances();
     FunctionNames names = FunctionNames.of(analysis);
-    List<UnreadInput> unread = UnreadSummary.of(review, analysis.environment());
+    List<Omission> rivals = DeploymentHeading.unreadRivals(review, analysis.environment());
+    List<UnreadInput> unread =
+        UnreadSummary.of(review, analysis.environment()).stream()
+            .filter(it -> rivals.stream().map(Omission::at).noneMatch(it.at()::equals))
+            .toList();
     long unreadCount =
         unread.stream().filter(it -> !it.isAdvisory()).map(it -> it.at().file()).distinct().count();
     return new Overview(
         DeploymentHeading.of(review, analysis.environment()),
         system.isOnly(),
+        UnreadSummary.remote(rivals.stream()),
         UnreadSummary.lines(unread),
         unreadCount > 0 && unreadCount >= analysis.graph().nodes().size(),
         data.stream().map(DataRow::of).toList(),
         reliances.stream().filter(Reliance::isEstablished).map(it -> surprise(it, names)).toList(),
         Stream.of(
+                UnreadSummary.remote(
+                        UnreadSummary.unlisted(review, analysis.environment())
+                            .filter(it -> !rivals.contains(it)))
+                    .stream()
+                    .map(it -> "Not read: " + it),
                 SkippedCode.of(review).stream().map(it -> "Code not analyzed: " + it.line()),
                 Questions.of(analysis, data, reliances, unread).stream(),
                 UnreadSummary.remarks(review, analysis.design()).stream())
             .flatMap(it -> it)
             .toList(),
+        withoutData(analysis),
         withoutRisks(analysis));
   }
 
   /** The headings and then a row for each store. */
   public List<List<String>> table() {
     return DataRow.table(data);
+  }
+
+  private static String withoutData(SystemAnalysis analysis) {
+    List<String> stores =
+        Stream.<RuleSubject>concat(
+                analysis.design().clusters().stream(), analysis.design().services().stream())
+            .filter(
+                it ->
+                    FailureModel.holdsState(it)
+                        && new ServiceAnalysis(analysis.design(), it).isDeployed())
+            .map(RuleSubject::id)
+            .toList();
+    return stores.isEmpty()
+        ? "No store was found in the files of this deployment."
+        : "The files show no application data in " + ImpactWords.names(stores) + ".";
   }
 
   private static String withoutRisks(SystemAnalysis analysis) {

@@ -56,6 +56,7 @@ final class OverviewText {
     if (request.asksFor(ReviewSection.FAILURES) || !overview.isOnlyDeployment()) {
       text.paragraph(0, overview.subject());
     }
+    section("What seems to be production was not read", overview.unreadProduction(), detail, text);
     List<String> unknowns = new ArrayList<>(overview.questions());
     if (overview.isMostlyUnread()) {
       section(
@@ -76,7 +77,7 @@ final class OverviewText {
         detail.rows(),
         text.separated());
     if (overview.data().isEmpty() && !overview.isMostlyUnread()) {
-      text.paragraph(0, "No store was found in the files of this deployment.");
+      text.paragraph(0, overview.withoutData());
     }
     if (risks.shown(request.explained()).isEmpty()
         && (!risks.areNew() || risks.all().isEmpty())
@@ -86,7 +87,7 @@ final class OverviewText {
     }
     RisksText.print(
         risks,
-        overview.isMostlyUnread()
+        overview.isMostlyUnread() || (!overview.unreadProduction().isEmpty() && !risks.areNew())
             ? "Risks in the part that was read"
             : risks.areNew() ? risks.title() : "Fix first",
         risks.findings(request.explained()).isEmpty() ? detail.risks() : Integer.MAX_VALUE,

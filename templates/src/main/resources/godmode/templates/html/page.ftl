@@ -48,6 +48,7 @@
 </dl>
 </#if>
 </section>
+<@impact.notes "unread-production", "What seems to be production was not read", overview.unreadProduction/>
 <#if overview.isMostlyUnread()><@impact.notes "mostly-unread", "Most of the input could not be read", overview.unread/></#if>
 <@failures.changes facts/>
 <@impact.data overview/>

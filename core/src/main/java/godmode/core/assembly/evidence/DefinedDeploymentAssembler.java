@@ -50,7 +50,8 @@ final class DefinedDeploymentAssembler {
         new DeploymentContents(whole, environment).ofDefined(assembly.topology()),
         Set.of(),
         Map.of(),
-        assembly.evidence().stream().flatMap(Omission::in).toList());
+        assembly.evidence().stream().flatMap(Omission::in).toList(),
+        List.of());
   }
 
   private List<Evidence> evidenceOf(DefinedEvidence defined) {

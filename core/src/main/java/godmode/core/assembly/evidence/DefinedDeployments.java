@@ -117,13 +117,7 @@ final class DefinedDeployments {
                 it ->
                     it.environment().isForDevelopment()
                         || contents(it).size() > size
-                        || isCompose(it));
-  }
-
-  private static boolean isCompose(Deployment deployment) {
-    return deployment.topology().components().stream()
-        .flatMap(it -> it.platforms().values().stream())
-        .anyMatch(it -> it.contains(SourceFileKind.COMPOSE));
+                        || it.hasCompose());
   }
 
   /** The values of all facts, by deployed component. */

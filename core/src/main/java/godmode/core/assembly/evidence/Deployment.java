@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param formerContents the ids of the components that earlier releases reported under another
  *     environment, by that environment
  * @param omissions what belongs to it and is not in its topology
+ * @param unreadRivals the remote input that may be production instead of it
  */
 public record Deployment(
     Environment environment,
@@ -31,7 +32,8 @@ public record Deployment(
     Topology topology,
     Set<String> shared,
     Map<Environment, Set<String>> formerContents,
-    List<Omission> omissions) {
+    List<Omission> omissions,
+    List<Omission> unreadRivals) {
 
   /** Matches a path with a folder such as {@code archive}, {@code _old} or {@code .deprecated}. */
   private static final Pattern ARCHIVE =
@@ -50,6 +52,7 @@ public record Deployment(
   public Deployment {
     files = List.copyOf(files);
     omissions = List.copyOf(omissions);
+    unreadRivals = List.copyOf(unreadRivals);
     shared = Set.copyOf(shared);
     formerContents = Map.copyOf(formerContents);
   }
@@ -74,7 +77,15 @@ public record Deployment(
   /** The same deployment with a corrected topology. */
   public Deployment with(Topology corrected) {
     return new Deployment(
-        environment, files, origin, extent, corrected, shared, formerContents, omissions);
+        environment,
+        files,
+        origin,
+        extent,
+        corrected,
+        shared,
+        formerContents,
+        omissions,
+        unreadRivals);
   }
 
   Deployment from(DeploymentOrigin newOrigin) {
@@ -86,11 +97,12 @@ public record Deployment(
         topology,
         shared,
         formerContents,
-        omissions);
+        omissions,
+        unreadRivals);
   }
 
-  /** The same deployment with further omissions. */
-  public Deployment lacking(List<Omission> more) {
+  /** The same deployment with further omissions, and with these unread rivals. */
+  public Deployment lacking(List<Omission> more, List<Omission> rivals) {
     return new Deployment(
         environment,
         files,
@@ -99,7 +111,8 @@ public record Deployment(
         topology,
         shared,
         formerContents,
-        Stream.concat(omissions.stream(), more.stream()).toList());
+        Stream.concat(omissions.stream(), more.stream()).toList(),
+        rivals);
   }
 
   /**
@@ -125,6 +138,13 @@ public record Deployment(
                             && it.ground() != Ground.GUESSED
                             && !it.stage().isBeforeProduction()))
             .isPresent();
+  }
+
+  /** Whether Compose runs any of its components. */
+  public boolean hasCompose() {
+    return topology.components().stream()
+        .flatMap(it -> it.platforms().values().stream())
+        .anyMatch(it -> it.contains(SourceFileKind.COMPOSE));
   }
 
   private long deployedCount() {

@@ -113,7 +113,8 @@ final class DeploymentIsolation {
                           // deployment files, and this adds those that source code shows.
                           .filter(it -> it.source().platform() == SourceFileKind.APPLICATION)
                           .flatMap(Omission::in))
-                  .toList()));
+                  .toList(),
+              List.of()));
     }
     return deployments;
   }

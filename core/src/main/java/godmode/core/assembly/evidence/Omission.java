@@ -17,7 +17,7 @@ public record Omission(Kind kind, String name, SourceLocation at) {
     WORKFLOW,
     /** A Terraform module that is not in the repository. */
     MODULE,
-    /** An Argo CD application whose folder is not in the repository. */
+    /** An application of Argo CD or Flux whose folder is not in the repository. */
     APPLICATION,
     /** A Helm chart that is in neither the repository nor the catalog. */
     CHART,
@@ -37,8 +37,13 @@ public record Omission(Kind kind, String name, SourceLocation at) {
     OBJECT_STORE_CLIENT
   }
 
+  /** Whether it is deployed from files that are kept somewhere else. */
+  public boolean isRemote() {
+    return kind == Kind.MODULE || kind == Kind.APPLICATION || kind == Kind.CHART;
+  }
+
   /** Returns the omission that a piece of evidence states, if any. */
-  static Stream<Omission> in(Evidence evidence) {
+  public static Stream<Omission> in(Evidence evidence) {
     return evidence.claim() instanceof Claim.Omitted omitted
         ? Stream.of(new Omission(omitted.kind(), omitted.name(), evidence.at()))
         : Stream.empty();

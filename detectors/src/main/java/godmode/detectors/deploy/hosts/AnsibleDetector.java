@@ -60,6 +60,11 @@ public final class AnsibleDetector implements Detector {
     for (HostedStore store : HostedStore.of(repository, catalog)) {
       EvidenceSink.Scoped out = sink.of(id(), store.source());
       reportStore(store, out);
+      if (store.servers.stream().allMatch(it -> it.isOnlyNamed(catalog))) {
+        out.attribute(
+            store.name(),
+            ObservedValue.stated(Attributes.PRODUCT_GUESSED, true, store.servers.get(0).at()));
+      }
       List<List<RawSetting>> settings =
           store.servers.stream().map(it -> settings(it, store.run)).distinct().toList();
       List<FactsFromSettings> facts =

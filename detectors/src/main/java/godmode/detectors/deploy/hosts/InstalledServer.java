@@ -163,6 +163,20 @@ record InstalledServer(
     return ALIASES.getOrDefault(name, name);
   }
 
+  /** Whether no package, image, service or file on its host confirms the name of its role. */
+  boolean isOnlyNamed(TechnologyLookup catalog) {
+    List<Host.Item> services = host.items(Host.Kind.SERVICE);
+    return sign == Sign.ROLE_NAME
+        && byRoleName(origin.role(), catalog).isPresent()
+        && files().isEmpty()
+        && services.stream().noneMatch(it -> runsAs(it.name()))
+        && Stream.concat(
+                host.items(Host.Kind.PACKAGE).stream()
+                    .map(it -> byPackage(it.name().replace(Unknown.TEXT, "0"), services, catalog)),
+                host.items(Host.Kind.IMAGE).stream().map(it -> catalog.byImage(it.name())))
+            .noneMatch(Optional.of(technology)::equals);
+  }
+
   boolean runsAs(String service) {
     String product = productOf(service);
     return product.equals(technology.id()) || product.equals(BASES.get(technology.id()));

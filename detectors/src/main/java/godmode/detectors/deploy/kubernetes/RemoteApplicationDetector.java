@@ -11,11 +11,13 @@ import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.yaml.ConfigNode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Reports the Argo CD applications that deploy a folder of another repository. */
+/** Reports the applications of Argo CD and Flux that deploy a folder of another repository. */
 @AutoService(Detector.class)
 public final class RemoteApplicationDetector implements Detector {
   @Override
@@ -32,16 +34,20 @@ public final class RemoteApplicationDetector implements Detector {
             .flatMap(unit -> unit.destination().requests().stream())
             .map(request -> request.object().at())
             .collect(Collectors.toSet());
+    boolean hasWorkloads =
+        units.stream()
+                .anyMatch(
+                    it ->
+                        !it.destination().requests().isEmpty()
+                            && it.objects().stream()
+                                .noneMatch(object -> paths(object).findAny().isPresent()))
+            || units.stream()
+                .flatMap(it -> it.objects().stream())
+                .anyMatch(it -> it.root().get("spec.template.spec.containers").isPresent());
     for (KubernetesObjects objects : units) {
       for (KubernetesObject object : objects.objects()) {
-        if (object.kind().equals("Application")
-            && object.group().equals("argoproj.io")
-            && !resolvedApplications.contains(object.at())
-            && object
-                .root()
-                .text("spec.source.path")
-                .filter(path -> isAbsent(path, repository))
-                .isPresent()) {
+        if (!resolvedApplications.contains(object.at())
+            && paths(object).anyMatch(path -> isAbsent(path, repository, hasWorkloads))) {
           sink.of(id(), objects.source())
               .stated(new Claim.Omitted(Omission.Kind.APPLICATION, object.name()), object.at());
         }
@@ -49,15 +55,40 @@ public final class RemoteApplicationDetector implements Detector {
     }
   }
 
+  private static Stream<String> paths(KubernetesObject object) {
+    ConfigNode root = object.root();
+    Stream<ConfigNode> sources =
+        switch (object.group() + "/" + object.kind()) {
+          case "argoproj.io/Application" -> sources(root, "spec");
+          case "argoproj.io/ApplicationSet" -> sources(root, "spec.template.spec");
+          // Flux's bootstrap gives this name to the repository that it was run on.
+          case "kustomize.toolkit.fluxcd.io/Kustomization" ->
+              root
+                  .get("spec")
+                  .filter(it -> !it.text("sourceRef.name").orElse("").equals("flux-system"))
+                  .stream();
+          default -> Stream.empty();
+        };
+    return sources.filter(it -> it.text("chart").isEmpty()).flatMap(it -> it.text("path").stream());
+  }
+
+  private static Stream<ConfigNode> sources(ConfigNode root, String spec) {
+    return Stream.concat(
+        root.get(spec + ".source").stream(),
+        root.get(spec + ".sources").stream().flatMap(it -> it.items().stream()));
+  }
+
   /**
    * Whether no manifest of the repository lies in the folder. The reviewed directory may lie below
    * the root of the repository, so only the last segment of the path counts.
    */
-  private static boolean isAbsent(String path, ParsedRepository repository) {
+  private static boolean isAbsent(String path, ParsedRepository repository, boolean hasWorkloads) {
     String folder = "/" + RepositoryPath.name(path.replaceFirst("/+$", "")) + "/";
     // A path such as "." or a template names no folder that could be looked for.
-    return folder.matches("/\\w[\\w.-]*/")
-        && repository.files().ending("yaml", "yml", "json", "jsonnet").stream()
-            .noneMatch(it -> ("/" + it.path()).contains(folder));
+    if (!folder.matches("/\\w[\\w.-]*/")) {
+      return !hasWorkloads;
+    }
+    return repository.files().ending("yaml", "yml", "json", "jsonnet").stream()
+        .noneMatch(it -> ("/" + it.path()).contains(folder));
   }
 }

@@ -1,0 +1,114 @@
+package godmode.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first screen says what was not read, and states nothing that only a name suggests. */
+class UnreadFirstRunTest {
+  private static final String UNREAD = "What seems to be production was not read";
+  private static final String COMPOSE =
+      "services: {db: {image: 'postgres:17', volumes: ['./db:/var/lib/postgresql/data']}}";
+  private static final String ARGO = "apiVersion: argoproj.io/v1alpha1\nmetadata: {name: shop}\n";
+  private static final String APPLICATION =
+      ARGO
+          + "kind: Application\nspec: {source: {repoURL: 'https://example.org/a.git', path: apps}}";
+
+  @TempDir private Path folder;
+
+  private static String screen(Repository repository) {
+    return repository.command("failures").out().replaceAll("\\s+", " ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"compose.dev.yaml", "compose.yaml"})
+  void a_remote_application_comes_before_compose_and_fails_no_check(String file)
+      throws IOException {
+    Repository shop =
+        new Repository(folder).with(file, COMPOSE).with("gitops/shop.yaml", APPLICATION);
+
+    assertThat(screen(shop))
+        .containsSubsequence(UNREAD, "GitOps deploys shop", "Your data")
+        .doesNotContain("Fix first");
+    assertThat(shop.validate("--strict").code()).isZero();
+  }
+
+  @Test
+  void a_remote_chart_comes_before_development() throws IOException {
+    Repository shop =
+        new Repository(folder)
+            .with("compose.dev.yaml", COMPOSE)
+            .with(
+                "helmfile.yaml",
+                "releases: [{name: shop, chart: 'oci://example.org/shop', version: 1.0.0}]");
+
+    assertThat(screen(shop)).containsSubsequence(UNREAD, "run godmode download", "Your data");
+  }
+
+  @Test
+  void a_production_that_was_read_is_not_called_unread() throws IOException {
+    Repository shop =
+        new Repository(folder)
+            .with("compose.prod.yaml", COMPOSE)
+            .with("gitops/shop.yaml", APPLICATION);
+
+    assertThat(screen(shop)).contains("Fix first").doesNotContain(UNREAD);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        APPLICATION,
+        ARGO
+            + "kind: Application\nspec: {sources: [{repoURL: 'https://example.org/a.git', path: ./}]}",
+        "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: shop}\nspec: {path: ./apps, sourceRef: {kind: GitRepository, name: shop}}"
+      })
+  void a_repository_of_remote_applications_names_them(String application) throws IOException {
+    var run = new Repository(folder).with("gitops/shop.yaml", application).command("failures");
+
+    assertThat(run.err()).contains("GitOps deploys shop").doesNotContain("no components found");
+    assertThat(run.code()).isEqualTo(4);
+  }
+
+  @Test
+  void a_remote_module_is_named_and_fails_no_check() throws IOException {
+    Repository shop =
+        new Repository(folder)
+            .with(
+                "main.tf",
+                """
+        resource "aws_dynamodb_table" "orders" { name = "orders" }
+        module "uploads" { source = "git::https://example.org/parts.git//s3?ref=v1" }
+        """);
+
+    assertThat(screen(shop)).contains("Not read: main.tf:2: the source of module.uploads");
+    assertThat(shop.validate("--strict").code()).isZero();
+  }
+
+  @Test
+  void a_store_for_monitoring_is_still_a_store() throws IOException {
+    Repository shop =
+        new Repository(folder)
+            .with(
+                "compose.yaml",
+                "services: {metrics: {image: prom/prometheus, volumes: ['./m:/prometheus']}}");
+
+    assertThat(screen(shop)).contains("no application data in metrics").doesNotContain("No store");
+  }
+
+  @Test
+  void the_name_of_a_role_is_a_question_until_a_package_confirms_it() throws IOException {
+    String play = "- hosts: all\n  roles: [acme.redis]\n";
+    Repository shop = new Repository(folder).with("hosts", "one\n").with("site.yml", play);
+
+    assertThat(screen(shop)).contains("Does redis run redis?");
+    assertThat(screen(shop.with("site.yml", play + "  tasks: [{apt: {name: redis-server}}]\n")))
+        .contains("Your data")
+        .doesNotContain("run redis?");
+  }
+}
