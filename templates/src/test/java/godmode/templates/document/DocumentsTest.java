@@ -224,10 +224,10 @@ class DocumentsTest {
     return text.lines()
         .map(line -> line.replaceAll("\\\\.", ""))
         .map(line -> line.replaceAll("</?code>", "`"))
-        // A risk shows only a name of one word as code, and any other as plain text.
+        // A risk or a pair shows only a name of one word as code, and any other as plain text.
         .map(
             line ->
-                line.matches("(\\d+\\. \\*\\*|\\*\\*Summary).*")
+                line.matches("(\\d+\\. \\*\\*|\\| the members of|- Is one fact).*")
                     ? line.replaceAll("`[\\w.-]+`", "")
                     : line)
         .map(
