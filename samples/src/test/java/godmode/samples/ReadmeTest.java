@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeTest {
   private static final Path README = Path.of("../README.md");
   private static final String SECTION = "## Try it on a copy of the sample\n";
-  private static final Pattern QUOTATION = Pattern.compile("(?m)(^>.*\n)+");
+  private static final Pattern QUOTATION = Pattern.compile("(?m)^> ### .*\n(>.*\n)*");
 
   @TempDir static Path home;
   private static List<ReaderShell.Result> results;
