@@ -71,7 +71,15 @@ class FunctionInterviewRunTest {
     String first = typing(ENTERS, shop, "--dry-run").everything();
     int questions = first.split("\\[\\d of ", -1).length - 1;
 
-    TypedSession ran = typing("\n".repeat(2 + questions) + "9\n1 the host takes care\n\n", shop);
+    TypedSession ran =
+        TypedSession.of(
+            "distributed",
+            /* interactive= */ false,
+            "dumb",
+            "\n".repeat(1 + questions) + "9\n1 the host takes care\n\n",
+            shop,
+            "--cap",
+            "--plain");
 
     assertThat(ran.everything())
         .containsSubsequence(
@@ -369,7 +377,10 @@ class FunctionInterviewRunTest {
             "service: true")
         .doesNotContain("may-lose");
     assertThat(shop.text("docs/distributed/shop-cap-analysis.md"))
-        .contains("`stripe`", "shop.design.yaml#L");
+        .contains(
+            "| `orders`, `db` or `stripe` | **stops** |",
+            "| `search` or `reports` | not affected |",
+            "| `jobs` | finishes late |");
     assertThat(shop.design("--cap", "--no-input").code()).isZero();
   }
 
