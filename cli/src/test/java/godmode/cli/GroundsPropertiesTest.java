@@ -353,7 +353,11 @@ class GroundsPropertiesTest {
             .formatted(name);
 
     assertThat(page(system(0, NEUTRAL, "", Platform.COMPOSE).with("compose.yaml", compose)))
-        .contains("| `" + name + "` | **stops** |");
+        .contains(
+            "n1([\"users\"])",
+            "n2[\"" + name + "\"]",
+            "n1 --> n2",
+            "What happens to \"" + name + "\" without `birch`?");
   }
 
   /** The page after {@code --cap}, with the first service as the only function. */
