@@ -24,9 +24,8 @@ class DocumentsDifferTest {
   private static final List<String> SHARED =
       List.of(
           // how to read every document
-          "Computed by godmode from the files and the design record;",
+          "Written by `godmode distributed --cap` from the files and the recorded answers;",
           "this document has the details.",
-          "A question mark means that the effect is not known.",
           "These outcomes follow from the files and product defaults.",
           "A store can have more clients than are listed, and a row that names no data loss does"
               + " not rule it out.",
@@ -38,6 +37,11 @@ class DocumentsDifferTest {
           "number of leader elections; whether there are two leaders",
           "no acknowledged write is missing afterwards",
           "back within 60s; no acknowledged write is lost beyond the RPO",
+          // both require consistency of a store, and have one that replicates synchronously
+          "Reads must return the latest acknowledged write.",
+          "stays consistent in a partition (CP).",
+          "a write waits for a second copy (C)",
+          "at most one side accepts writes (C)",
           // both have a store with a volume
           "Automatic. It is down until it has started.",
           "It starts again with the data on its disk.",

@@ -40,9 +40,11 @@ public final class Documents {
   public static List<Document> of(
       Review review, DocumentRequest request, Function<String, Optional<String>> existingText) {
     Documents renderer = new Documents(review, request, existingText);
+    // These are read first, so that an error about the folder names a file that people expect.
+    Map<Kind, Optional<String>> mainTexts = renderer.existingMainTexts();
     List<DecisionRecords.Page> pages = renderer.decisionPages();
     renderer.addMainDocuments(
-        pages.stream().map(it -> it.decision().slug()).collect(Collectors.toSet()));
+        mainTexts, pages.stream().map(it -> it.decision().slug()).collect(Collectors.toSet()));
     pages.forEach(page -> renderer.documents.add(page.render(existingText.apply(page.path()))));
     renderer.addExperimentScripts();
     return renderer.documents.stream().map(DocumentFormat::marked).toList();
@@ -73,7 +75,7 @@ public final class Documents {
         .toList();
   }
 
-  private void addMainDocuments(Set<String> decisionPages) {
+  private Map<Kind, Optional<String>> existingMainTexts() {
     Map<Kind, Optional<String>> existingTextByKind = new LinkedHashMap<>();
     for (Kind kind : Kind.values()) {
       Optional<String> text = existingText.apply(path(review.system(), kind, request.folder()));
@@ -81,6 +83,11 @@ public final class Documents {
         existingTextByKind.put(kind, text);
       }
     }
+    return existingTextByKind;
+  }
+
+  private void addMainDocuments(
+      Map<Kind, Optional<String>> existingTextByKind, Set<String> decisionPages) {
     existingTextByKind.forEach(
         (kind, text) ->
             documents.add(
