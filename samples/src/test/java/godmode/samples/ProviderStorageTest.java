@@ -173,7 +173,9 @@ class ProviderStorageTest {
   void buckets_alone_do_not_count_as_stores_that_survive() throws IOException {
     write("main.tf", "resource \"aws_s3_bucket\" \"state\" {}\n");
 
-    assertThat(text()).containsIgnoringCase("No store was found").doesNotContain("survive");
+    assertThat(text())
+        .contains("The files show no application data in state-bucket.")
+        .doesNotContain("survive");
   }
 
   private static String database(String name, String claim) {
