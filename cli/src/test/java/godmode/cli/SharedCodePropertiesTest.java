@@ -238,6 +238,28 @@ class SharedCodePropertiesTest {
   }
 
   @Test
+  void the_name_of_a_folder_does_not_say_which_container_of_a_published_image_runs_a_task()
+      throws Exception {
+    Repository system =
+        system("python", "./start", USUAL, "api")
+            .with(
+                "compose.yaml",
+                """
+ services:
+   mq: {image: 'rabbitmq:4'}
+   api: {image: acme/backend, environment: {AMQP_URL: 'amqp://mq'}}
+   slow: {image: acme/backend, entrypoint: ./slow, environment: {AMQP_URL: 'amqp://mq'}}
+ """);
+
+    assertThat(
+            new ObjectMapper()
+                .readTree(system.command("failures", "--format", "json").out())
+                .get("deliveries"))
+        .isNotEmpty()
+        .noneMatch(SharedCodePropertiesTest::isEstablished);
+  }
+
+  @Test
   void a_finding_in_a_presumed_owner_still_fails_a_check() throws Exception {
     assertThat(check(system("node", "./start; ./start", USUAL, "code"), "handlers")).isEqualTo(1);
   }

@@ -131,7 +131,7 @@ final class Roles {
     if (leavesToWorker(runner, handler)) {
       return false;
     }
-    if (!peers.contains(runner)) {
+    if (!peers.contains(runner) || hasUnknownPeer(runner)) {
       return names(tokens(runner), handler.entryFile())
           || (isRoute ? serves(runner) : startsWorker(runner, library));
     }
@@ -160,6 +160,19 @@ final class Roles {
         && (handler.kind() != Handler.TriggerKind.MESSAGE
             || startsWorker(runner, library)
             || commands(runner).stream().allMatch(it -> workerLibrary(it).isEmpty()));
+  }
+
+  /**
+   * Another container has its image, so that only a name can have given this one the code alone.
+   */
+  private boolean hasUnknownPeer(Runner runner) {
+    String image = runner.unit().map(it -> it.image().reference()).orElse("");
+    return peers.size() == 1
+        && !image.isEmpty()
+        && runner.group().stream()
+            .flatMap(it -> it.servers().stream())
+            .anyMatch(
+                it -> !it.name().equals(runner.name()) && it.image().reference().equals(image));
   }
 
   /** Whether it starts a web server, and not only in a branch of a script that a peer shares. */
