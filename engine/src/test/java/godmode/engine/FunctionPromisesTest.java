@@ -154,14 +154,17 @@ class FunctionPromisesTest {
   }
 
   @Test
-  void without_replicas_the_functions_make_the_cap_choice() throws IOException {
+  void with_nothing_kept_twice_only_a_requirement_makes_a_cap_choice() throws IOException {
     Shop shop = shop("functions:\n  order: {covers: [web]}\n");
 
-    assertThat(ReviewHeadline.of(shop.session().review()).cap()).isEqualTo("unknown");
+    assertThat(ReviewHeadline.of(shop.session().review()).cap()).isEqualTo("-");
     assertThat(ReviewHeadline.of(shop.session("needs.web.waits", "db").review()).cap())
-        .isEqualTo("CP");
+        .isEqualTo("-");
     assertThat(ReviewHeadline.of(shop.session("needs.web.optional", "db").review()).pacelc())
-        .isEqualTo("PA/EL");
+        .isEqualTo("-");
+    assertThat(
+            ReviewHeadline.of(shop.session("functions.order.unreachable", "refuse").review()).cap())
+        .isEqualTo("CP");
     assertThat(
             ReviewHeadline.of(shop.session("functions.order.unreachable", "continue").review())
                 .cap())

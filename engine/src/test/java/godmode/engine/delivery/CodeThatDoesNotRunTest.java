@@ -90,14 +90,20 @@ class CodeThatDoesNotRunTest {
   }
 
   @Test
-  void a_consumer_whose_container_is_unknown_is_one_risk_that_names_the_candidates() {
+  void a_consumer_whose_container_is_unknown_is_one_guess_that_names_the_candidates() {
     SystemAnalysis system =
         Shop.withRabbitMq(folder)
             .running(
-                losing("api", "rabbitmq", "owner-presumed=true"),
-                losing("mailer", "rabbitmq", "owner-presumed=true"));
+                losing("api", "rabbitmq", "owner-presumed=true owner-ambiguous=true"),
+                losing("mailer", "rabbitmq", "owner-presumed=true owner-ambiguous=true"));
 
-    assertThat(losses(system)).singleElement().asString().contains("api or mailer");
+    assertThat(losses(system)).isEmpty();
+    assertThat(system.risksAndGuesses())
+        .filteredOn(it -> it.kind().equals("message-loss"))
+        .map(Risk::message)
+        .singleElement()
+        .asString()
+        .contains("api or mailer");
   }
 
   @Test

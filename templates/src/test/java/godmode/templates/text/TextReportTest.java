@@ -2,6 +2,7 @@ package godmode.templates.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.facts.fact.Attribute;
 import godmode.core.facts.fact.Attributes;
@@ -130,12 +131,12 @@ class TextReportTest {
 
   @Test
   void a_headline_names_the_recommended_fix_only() {
-    assertThat(fix("Run 3 members of db. Or accept the risk.")).isEqualTo("Run 3 members of db.");
-    assertThat(fix("Run 3 members; or accept the risk.")).isEqualTo("Run 3 members.");
-    assertThat(fix("Set a or b.")).isEqualTo("Set a or b.");
+    assertThat(fix(Fix.needsDecision("Run 3 members of db.").or("Or accept the risk.")))
+        .isEqualTo("Run 3 members of db.");
+    assertThat(fix(Fix.needsDecision("Set a or b."))).isEqualTo("Set a or b.");
   }
 
-  private static String fix(String fix) {
+  private static String fix(Fix fix) {
     Finding db = alone("db", Severity.WARNING, 4);
     WrappingTextBuilder text = new WrappingTextBuilder(TextStyle.PLAIN, 80);
     CompilerStyleFindingsText.print(
@@ -152,7 +153,9 @@ class TextReportTest {
                 fix,
                 db.environments(),
                 db.supportingFacts(),
-                db.fingerprint())),
+                db.fingerprint(),
+                db.counterexample(),
+                db.path())),
         SourceLines.NONE,
         text);
     return text.toString().lines().toList().get(1).replace("    Fix: ", "");
