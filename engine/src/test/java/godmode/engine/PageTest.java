@@ -109,8 +109,8 @@ class PageTest {
         .contains(
             "| when this is down | borrow | see loans | search |",
             "| `loans` | **stops** | **stops** | ? |",
-            "| `queue` | **stops** | not affected | ? |",
-            "| `mailer` | finishes late | not affected | ? |",
+            "| `queue` | **stops** | ? | ? |",
+            "| `mailer` | works; follow-up work is late | not affected | ? |",
             // The mailer calls deliver(), whose code is missing.
             "| `catalog` | ? | not affected | **stops** |");
   }
@@ -119,14 +119,13 @@ class PageTest {
   void a_send_whose_error_is_ignored_is_lost_and_not_late() throws IOException {
     String send = "try:\n        " + SEND + "\n    except Exception:\n        pass";
 
-    assertThat(page(send, true)).contains("| `queue` | **can lose work** | not affected | ? |");
+    assertThat(page(send, true)).contains("| `queue` | **can lose work** | ? | ? |");
   }
 
   @Test
   void a_named_queue_that_is_not_durable_may_still_outlive_its_consumer() throws IOException {
     assertThat(page(SEND, false))
-        .contains("| `mailer` | may finish late | not affected | ? |")
-        .doesNotContain("is disconnected");
+        .containsPattern("What happens to .*borrow.* without .*`mailer`").doesNotContain("| `mailer` |", "is disconnected");
   }
 
   @Test
@@ -160,8 +159,8 @@ class PageTest {
   }
 
   @Test
-  void an_answer_against_a_traced_call_shows_both() throws IOException {
+  void an_answer_against_a_traced_call_does_not_repeat_the_overruled_outcome() throws IOException {
     assertThat(page(SEND, true, "functions.borrow.without.degraded", "queue"))
-        .contains("| `queue` | works without it (the files say: stops) |");
+        .contains("| `queue` | works without it (the analysis differs) |");
   }
 }

@@ -1,5 +1,6 @@
 package godmode.cli.grid;
 
+import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.analysis.function.Cell;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.vocabulary.SharedPhrases;
@@ -11,7 +12,11 @@ final class CellText {
   private CellText() {}
 
   static String label(Cell cell) {
-    return cell.outcome().map(it -> OutcomeWords.of(it).label()).orElse("") + mark(cell);
+    String label = cell.outcome().map(it -> OutcomeWords.of(it).label()).orElse("");
+if (cell.voice() == Certainty.Voice.POSSIBILITY) {
+ label = cell.says(DeclaredNeeds.Outcome.STOPS) || cell.says(DeclaredNeeds.Outcome.STOPS_IN_PART) ? "may stop" : label;
+} else if (cell.stopsAtLeastInPart()) { label += "+"; }
+return label + mark(cell);
   }
 
   private static String mark(Cell cell) {
@@ -62,8 +67,7 @@ final class CellText {
   }
 
   private static String source(Cell cell) {
-    return !cell.isEstablished()
-        ? "a guess says"
+    return !cell.isEstablished() && !cell.isDisputed() ? "a guess says"
         : switch (cell.author()) {
           case FILES -> "the files say";
           case PERSON -> "you say";
@@ -71,7 +75,7 @@ final class CellText {
         };
   }
 
-  private static String predicate(Cell cell) {
+  private static String predicate(Cell cell) { if (cell.certain() && cell.stopsAtLeastInPart()) { return "stops at least in part"; }
     return (cell.voice() == Certainty.Voice.POSSIBILITY ? "possibly " : "")
         + cell.outcome().map(it -> OutcomeWords.of(it).predicate()).orElse("is not known");
   }

@@ -145,7 +145,7 @@ class GridEditorTest {
             "search STOPS?",
             "index STOPS?",
             "cache STOPS?",
-            "db STOPS?",
+            "db ?",
             "pdf.worker LATE?",
             "desk UNAFFECTED?",
             "rooms UNAFFECTED?",
@@ -230,7 +230,7 @@ class GridEditorTest {
   }
 
   @Test
-  void an_agent_settles_guesses_but_overrides_no_traced_cell() throws IOException {
+  void an_agent_settles_guesses_but_only_questions_a_traced_cell() throws IOException {
     open(
         "functions.book.agent.bus.outcome",
         "loses-work",
@@ -242,7 +242,7 @@ class GridEditorTest {
         "degraded",
         "functions.book.agent.rooms.cites",
         "desk/app.py:6");
-    assertThat(column("book")).contains("bus LOSES_WORK no mail", "rooms STOPS");
+    assertThat(column("book")).contains("bus LOSES_WORK no mail", "rooms STOPS?");
     assertThat(cell("book", "bus").author()).isEqualTo(Cell.Author.AGENT);
     assertThat(cell("book", "rooms").disagreesWith().map(Cell::author)).contains(Cell.Author.AGENT);
     assertThat(requirement("book", Requirement.Kind.FUNCTION_LOSS).status())

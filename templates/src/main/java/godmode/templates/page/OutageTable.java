@@ -1,5 +1,6 @@
 package godmode.templates.page;
 
+import godmode.core.assembly.design.AgentAnswer;
 import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.Grid;
@@ -50,7 +51,7 @@ final class OutageTable {
   }
 
   private boolean isShown(Cell cell) {
-    return !cell.note().isEmpty()
+    return !cell.note().isEmpty() || cell.isDisputed()
         || (cell.isEstablished() && (cell.isAffected() || cell.author() != Cell.Author.FILES));
   }
 
@@ -98,7 +99,12 @@ final class OutageTable {
 
   private Text cell(Cell cell) {
     Sentence text = context.sentence(cell.evidence());
-    if (!cell.isEstablished()) {
+    if (cell.isDisputed()) {
+ Cell other = cell.disagreesWith().orElseThrow();
+ return text.text("? Which is right: \"" + words(cell) + "\" (").linked("analysis").text(") or \"" + words(other) + "\" (")
+  .add(context.sentence(other.evidence()).linked("agent").cell()).text(")?" + (cell.note().isEmpty() ? "" : " " + cell.note())).cell();
+}
+if (!cell.isEstablished()) {
       text.text("?");
     } else if (cell.outcome().orElseThrow().compareTo(Outcome.LOSES_WORK) <= 0) {
       text.bold(words(cell));
@@ -109,15 +115,22 @@ final class OutageTable {
     if (cell.isEstablished() && cell.author() == Cell.Author.AGENT) {
       text.text(" (").linked("agent").text(")");
     }
-    cell.disagreesWith()
+    agreeingNote(cell).ifPresent(it -> text.text(" (").add(context.sentence(List.of(it.at())).linked("agent").cell()).text(": " + it.note() + ")"));
+cell.disagreesWith()
         .filter(OutageTable::isWorthChecking)
         .ifPresent(
             other ->
                 text.text(" (")
                     .add(context.sentence(other.evidence()).linked(source(other)).cell())
-                    .text(": " + words(other) + ")"));
-    return text.cell();
-  }
+                    .text(other.author() == Cell.Author.FILES ? ")" : ": " + words(other) + ")"));
+return text.cell();
+}
+
+/** What an agent adds to an outcome that the files establish. */
+private Optional<AgentAnswer> agreeingNote(Cell cell) {
+ return Optional.ofNullable(context.function(cell).answers().ofAgent().get(cell.component()))
+  .filter(it -> !it.note().isEmpty() && cell.note().isEmpty() && cell.author() == Cell.Author.FILES && !cell.isOpen());
+}
 
   /** Readers can check a cited call or answer, but not a call that was not found. */
   private static boolean isWorthChecking(Cell other) {
@@ -127,7 +140,7 @@ final class OutageTable {
 
   private static String source(Cell cell) {
     return switch (cell.author()) {
-      case FILES -> "the files say";
+      case FILES -> "the analysis differs";
       case PERSON -> "another answer implies";
       case AGENT -> "an agent says";
     };
@@ -138,9 +151,10 @@ final class OutageTable {
     Optional<ComponentNeed> found =
         cell.need().filter(unused -> cell.author() == Cell.Author.FILES);
     Outcome outcome = cell.outcome().orElseThrow();
-    return switch (outcome) {
+    boolean isPlain = found.map(ComponentNeed::certain).orElse(true);
+return switch (outcome) {
       case STOPS, STOPS_IN_PART ->
-          (ImpactWords.verb(1, cell.certain(), "stop")
+          (ImpactWords.verb(1, isPlain, "stop")
                   + " "
                   + found
                       .map(ImpactWords::extent)
@@ -149,9 +163,9 @@ final class OutageTable {
       case WRONG_ANSWER -> "gives a wrong or empty answer";
       case LOSES_WORK -> "can lose work";
       case PARKS_WORK ->
-          ImpactWords.verb(1, cell.certain(), "park") + " the work in an error queue";
-      case LATE -> cell.certain() ? "finishes late" : "may finish late";
-      case DEGRADED -> ImpactWords.verb(1, cell.certain(), "work") + " without it";
+          ImpactWords.verb(1, isPlain, "park") + " the work in an error queue";
+      case LATE -> found.filter(ComponentNeed::isFollowUp).isPresent() ? "works; follow-up work is late" : "finishes late";
+      case DEGRADED -> ImpactWords.verb(1, isPlain, "work") + " without it";
       case UNAFFECTED -> "not affected";
     };
   }

@@ -134,19 +134,7 @@ public final class Reach {
     return steps;
   }
 
-  /** What the gateways on these ways may ask about every request, and what that uses in turn. */
-  public Stream<String> mayBeAsked(List<Step> steps) {
-    return steps.stream()
-        .filter(Step::isPassed)
-        .flatMap(it -> graph.edgesFrom(it.component()).stream())
-        .filter(
-            it ->
-                it.basis() == Wiring.Basis.CONNECTION
-                    && roles.isApplication(it.target())
-                    && roles.mayCheckWith(it.source(), it.target()))
-        .flatMap(it -> Stream.concat(Stream.of(it), graph.edgesFrom(it.target()).stream()))
-        .map(Edge::target);
-  }
+  
 
   private void walk(Deque<Step> pending, Set<State> visited, List<Step> steps) {
     while (!pending.isEmpty()) {

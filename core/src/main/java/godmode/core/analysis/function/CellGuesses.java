@@ -47,13 +47,16 @@ final class CellGuesses {
     }
     boolean hasNoClient =
         design.cluster(component).isPresent() && design.linksTo(component).isEmpty();
-    if ((hasNoClient || !row.isFollowed()) && isOnlyDatabase(component)) {
+    if (hasNoClient && isOnlyDatabase(component)) {
       return new Guess(Outcome.STOPS, component + " is the only database");
     }
     if (hasNoClient) {
       return new Guess(Optional.empty(), "the files do not show who uses " + component);
     }
-    return queueOfWorker(component)
+    if (!row.isFollowed() && isOnlyDatabase(component)) {
+ return new Guess(Optional.empty(), component + " is the only database, but nothing shows that this function uses it");
+}
+return queueOfWorker(component)
         .map(it -> new Guess(Outcome.LATE, component + " may take work from " + it))
         .orElseGet(
             () ->

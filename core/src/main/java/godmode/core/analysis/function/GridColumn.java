@@ -1,5 +1,6 @@
 package godmode.core.analysis.function;
 
+import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.dependency.Step;
 import godmode.core.analysis.impact.Needs;
 import godmode.core.assembly.design.AgentAnswer;
@@ -75,33 +76,21 @@ final class GridColumn {
     if (!found.isEstablished()) {
       return unsettled(found);
     }
-    return found.against(
-        implied(found)
-            .or(
-                () ->
-                    Optional.ofNullable(function.answers().ofAgent().get(component))
-                        .filter(it -> !found.says(it.outcome()))
-                        .map(
-                            it ->
-                                answered(
-                                    component, DeclaredNeeds.Answer.of(it), Optional.empty()))));
+    Optional<Cell> implied = implied(found);
+return Optional.ofNullable(function.answers().ofAgent().get(component))
+ .filter(it -> implied.isEmpty() && !agrees(found, it.outcome()))
+ .map(it -> found.disputedBy(answered(component, DeclaredNeeds.Answer.of(it), Optional.empty())))
+ .orElseGet(() -> found.against(implied));
+}
+
+private static boolean agrees(Cell found, Outcome answer) {
+ return found.says(answer) || (answer == Outcome.STOPS && found.stopsAtLeastInPart());
   }
 
   /** An answer may say more than the code shows, such as what a caught error leads to. */
   private static boolean contradicts(Cell found, Outcome answer) {
     boolean stops = answer == Outcome.STOPS || answer == Outcome.STOPS_IN_PART;
-    boolean isRefined =
-        found.says(Outcome.DEGRADED)
-            ? !stops
-            : stops
-                && found
-                    .need()
-                    .filter(
-                        it ->
-                            it.effect() == ComponentNeed.Effect.STOPS
-                                && it.extent() == ComponentNeed.Extent.SOME_OR_ALL)
-                    .isPresent();
-    return found.certain() && !found.says(answer) && !isRefined;
+    return found.certain() && !agrees(found, answer) && (stops || !found.says(Outcome.DEGRADED));
   }
 
   /** The milder outcome that follows if a person has overruled a component on the traced way. */
@@ -216,7 +205,7 @@ final class GridColumn {
         function.name(),
         need.component(),
         Optional.of(need.asAnswer().orElse(guess)),
-        need.certainty().guessedUnless(need.asAnswer().isPresent()),
+        need.certainty().guessedUnless(isEffectKnown(need)),
         Cell.Author.FILES,
         step.isStart() ? "it runs in " + step.component() : step.because(),
         step.evidence(),
@@ -225,7 +214,22 @@ final class GridColumn {
         Optional.empty());
   }
 
-  private Cell guessed(String component, CellGuesses.Guess guess, Optional<ComponentNeed> need) {
+  private boolean isEffectKnown(ComponentNeed need) {
+ return switch (need.effect()) {
+  // While a listener pauses, the senders decide whether its work is kept.
+  case PAUSED, LATE_OR_LOST -> false;
+  case LATE -> need.isAlwaysUsed();
+  case STOPS -> !isUnknownPart(need.step());
+  case DEGRADED, SET_ASIDE, LOST -> true;
+ };
+}
+
+/** Beside another service's background work, a program without routes may take no requests. */
+private boolean isUnknownPart(Step step) {
+ return step.isStart() && step.route().isEmpty() && function.starts().stream().anyMatch(it -> it.by() != SystemFunction.Cause.REQUEST && !it.handler().equals(step.component()));
+}
+
+private Cell guessed(String component, CellGuesses.Guess guess, Optional<ComponentNeed> need) {
     return new Cell(
         function.name(),
         component,

@@ -1,5 +1,9 @@
 package godmode.core.analysis.impact;
 
+import godmode.core.assembly.evidence.Connection;
+import java.util.HashSet;
+import java.util.Set;
+import godmode.core.facts.fact.RuleSubject;
 import godmode.core.analysis.dependency.AnsweredSteps;
 import godmode.core.analysis.dependency.CoverIndex;
 import godmode.core.analysis.dependency.DependencyGraph;
@@ -118,16 +122,35 @@ public final class NeedTable {
         steps,
         unanswered.filter(Needs::isFollowed).isPresent()
             || steps.stream().noneMatch(this::hidesCalls),
-        Stream.concat(
-                Stream.concat(storesWithoutClient.stream(), reach.mayBeAsked(steps)),
-                entries.stream()
-                    .flatMap(it -> it.starts().stream())
-                    .flatMap(it -> it.access().mayPass().stream()))
-            .collect(Collectors.toSet()),
+        unanswered.map(Needs::beyondCode).orElseGet(() -> beyondCode(entries, steps)),
         answers);
   }
 
-  private boolean hidesCalls(Step step) {
+  /**
+ * Gateways and brokers route by rules of their own, so work that involves one may need anything.
+ * Libraries use what a service is connected to without a call in its code.
+ */
+private Set<String> beyondCode(List<SystemFunction> entries, List<Step> steps) {
+ DependencyGraph graph = DependencyGraph.of(design);
+ if (steps.stream().filter(this::isWorthProposing).anyMatch(this::isRouted)) {
+  return graph.nodes().stream().map(RuleSubject::id).collect(Collectors.toSet());
+ }
+ Set<String> open = new HashSet<>();
+ List<String> reached = steps.stream().map(Step::component).toList();
+ while (open.addAll(reached)) {
+  reached = reached.stream().flatMap(it -> design.linksFrom(it).stream()).map(Connection::target).distinct().toList();
+ }
+ open.addAll(storesWithoutClient);
+ entries.stream().flatMap(it -> it.starts().stream()).forEach(it -> open.addAll(it.access().mayPass()));
+ return open;
+}
+
+private boolean isRouted(Step step) {
+ return step.isPassed() || step.type() == EdgeType.QUEUED
+  || design.cluster(step.component()).filter(it -> it.type() == ComponentType.BROKER).isPresent();
+}
+
+private boolean hidesCalls(Step step) {
     boolean runsCode =
         step.isStart()
             || design
