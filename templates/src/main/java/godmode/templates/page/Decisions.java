@@ -1,5 +1,6 @@
 package godmode.templates.page;
 
+import godmode.core.assembly.design.PageEdit;
 import godmode.core.analysis.failure.StoreAnalysis;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.DecisionOrigin;
@@ -293,7 +294,8 @@ final class Decisions {
                           : sentence.text(" (not verified"))
                       .text(")"));
       if (isMetForCrashes(decision)) {
-        sentence.text(" (checked only for crashes and restarts)");
+        // A risk in somebody's own words may say that work is lost.
+sentence.text(PageEdit.allOf(declared, PageEdit.RISKS).isEmpty() ? " (checked only for crashes and restarts)" : " (not verified against the risks that people added)");
       }
       separator = "; ";
     }
