@@ -125,7 +125,8 @@ class PageTest {
   @Test
   void a_named_queue_that_is_not_durable_may_still_outlive_its_consumer() throws IOException {
     assertThat(page(SEND, false))
-        .containsPattern("What happens to .*borrow.* without .*`mailer`").doesNotContain("| `mailer` |", "is disconnected");
+        .containsPattern("What happens to .*borrow.* without .*`mailer`")
+        .doesNotContain("| `mailer` |", "is disconnected");
   }
 
   @Test
@@ -162,5 +163,20 @@ class PageTest {
   void an_answer_against_a_traced_call_does_not_repeat_the_overruled_outcome() throws IOException {
     assertThat(page(SEND, true, "functions.borrow.without.degraded", "queue"))
         .contains("| `queue` | works without it (the analysis differs) |");
+  }
+
+  @Test
+  void messages_for_a_consumer_that_is_not_needed_are_not_the_work_of_a_function()
+      throws IOException {
+    assertThat(
+            page(
+                SEND,
+                true,
+                "data.records.backup",
+                "nightly dump",
+                "functions.borrow.without.unaffected",
+                "mailer"))
+        .contains("A message can be lost")
+        .doesNotContain("\"borrow\" can lose work");
   }
 }

@@ -62,13 +62,12 @@ class SpringFunctionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', false", "bus.send(order);, true"})
-  void an_address_counts_only_for_a_route_with_a_call_that_was_not_followed(
-      String body, boolean isUnknown) throws IOException {
+  @CsvSource({"''", "bus.send(order);"})
+  void an_address_without_a_call_is_neither_needed_nor_ruled_out(String body) throws IOException {
     FunctionBehavior order = FunctionBehavior.allOf(review(body, "", "").shownDesign()).get(0);
 
     assertThat(order.need("stock")).isEmpty();
-    assertThat(order.isUnknown("stock")).isEqualTo(isUnknown);
+    assertThat(order.isUnknown("stock")).isTrue();
   }
 
   @ParameterizedTest
@@ -118,7 +117,7 @@ class SpringFunctionsTest {
       throws IOException {
     FunctionBehavior order = FunctionBehavior.allOf(review(body, "", "").shownDesign()).get(0);
 
-    assertThat(order.isUnknown("notes")).isEqualTo(isUnknown);
+    assertThat(order.isUnknown("drafts")).isEqualTo(isUnknown);
     assertThat(order.isUnknown("db")).isFalse();
   }
 

@@ -1,7 +1,7 @@
 package godmode.cli.grid;
 
-import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.analysis.function.Cell;
+import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.ArrayList;
@@ -13,10 +13,15 @@ final class CellText {
 
   static String label(Cell cell) {
     String label = cell.outcome().map(it -> OutcomeWords.of(it).label()).orElse("");
-if (cell.voice() == Certainty.Voice.POSSIBILITY) {
- label = cell.says(DeclaredNeeds.Outcome.STOPS) || cell.says(DeclaredNeeds.Outcome.STOPS_IN_PART) ? "may stop" : label;
-} else if (cell.stopsAtLeastInPart()) { label += "+"; }
-return label + mark(cell);
+    if (cell.voice() == Certainty.Voice.POSSIBILITY) {
+      label =
+          cell.says(DeclaredNeeds.Outcome.STOPS) || cell.says(DeclaredNeeds.Outcome.STOPS_IN_PART)
+              ? "may stop"
+              : label;
+    } else if (cell.stopsAtLeastInPart()) {
+      label += "+";
+    }
+    return label + mark(cell);
   }
 
   private static String mark(Cell cell) {
@@ -67,7 +72,8 @@ return label + mark(cell);
   }
 
   private static String source(Cell cell) {
-    return !cell.isEstablished() && !cell.isDisputed() ? "a guess says"
+    return !cell.isEstablished() && !cell.isDisputed()
+        ? "a guess says"
         : switch (cell.author()) {
           case FILES -> "the files say";
           case PERSON -> "you say";
@@ -75,7 +81,10 @@ return label + mark(cell);
         };
   }
 
-  private static String predicate(Cell cell) { if (cell.certain() && cell.stopsAtLeastInPart()) { return "stops at least in part"; }
+  private static String predicate(Cell cell) {
+    if (cell.certain() && cell.stopsAtLeastInPart()) {
+      return "stops at least in part";
+    }
     return (cell.voice() == Certainty.Voice.POSSIBILITY ? "possibly " : "")
         + cell.outcome().map(it -> OutcomeWords.of(it).predicate()).orElse("is not known");
   }

@@ -178,8 +178,9 @@ class AgentAnswersTest {
   void a_person_settles_a_dispute_between_the_files_and_an_agent() throws IOException {
     Session session = answering(ANSWER + ", web: {outcome: late, cites: 'app.rb:1'}");
     assertThat(cell(session, "web").isEstablished()).isFalse();
-save(session);
-assertThat(shop.text("docs/shop-cap-analysis.md")).containsSubsequence("| ? Which is right: \"stops\"", "or \"finishes late\" ([agent]");
+    save(session);
+    assertThat(shop.text("docs/shop-cap-analysis.md"))
+        .containsSubsequence("| ? Which is right: \"stops\"", "or \"finishes late\" ([agent]");
     assertThat(cell(session, "web").disagreesWith().map(Cell::author)).contains(Cell.Author.AGENT);
     GridEditor editor = new GridEditor(session, () -> {});
     editor.set("buy v1.2", "web", Outcome.LATE);
@@ -196,9 +197,10 @@ assertThat(shop.text("docs/shop-cap-analysis.md")).containsSubsequence("| ? Whic
         .hasMessageContaining("the pair 'prices'; answer under that name");
   }
 
-@Test
-void the_note_of_an_agent_that_agrees_with_the_files_is_shown() throws IOException {
- save(answering("web: {outcome: stops, cites: 'app.rb:1', note: the page is blank}"));
- assertThat(shop.text("docs/shop-cap-analysis.md")).containsSubsequence("**stops** ([agent]", ": the page is blank)");
-}
+  @Test
+  void the_note_of_an_agent_that_agrees_with_the_files_is_shown() throws IOException {
+    save(answering("web: {outcome: stops, cites: 'app.rb:1', note: the page is blank}"));
+    assertThat(shop.text("docs/shop-cap-analysis.md"))
+        .containsSubsequence("**stops** ([agent]", ": the page is blank)");
+  }
 }

@@ -1,6 +1,5 @@
 package godmode.templates.page;
 
-import godmode.core.assembly.design.PageEdit;
 import godmode.core.analysis.failure.StoreAnalysis;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.DecisionOrigin;
@@ -9,6 +8,7 @@ import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.assembly.design.DismissedRisk;
 import godmode.core.assembly.design.FunctionPromise;
+import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.FailureDomain;
@@ -295,7 +295,10 @@ final class Decisions {
                       .text(")"));
       if (isMetForCrashes(decision)) {
         // A risk in somebody's own words may say that work is lost.
-sentence.text(PageEdit.allOf(declared, PageEdit.RISKS).isEmpty() ? " (checked only for crashes and restarts)" : " (not verified against the risks that people added)");
+        sentence.text(
+            PageEdit.allOf(declared, PageEdit.RISKS).isEmpty()
+                ? " (checked only for crashes and restarts)"
+                : " (not verified against the risks that people added)");
       }
       separator = "; ";
     }

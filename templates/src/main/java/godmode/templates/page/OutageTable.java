@@ -1,10 +1,11 @@
 package godmode.templates.page;
 
-import godmode.core.assembly.design.AgentAnswer;
+import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.function.UserFunction;
+import godmode.core.assembly.design.AgentAnswer;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.Grouping;
@@ -51,7 +52,8 @@ final class OutageTable {
   }
 
   private boolean isShown(Cell cell) {
-    return !cell.note().isEmpty() || cell.isDisputed()
+    return !cell.note().isEmpty()
+        || cell.isDisputed()
         || (cell.isEstablished() && (cell.isAffected() || cell.author() != Cell.Author.FILES));
   }
 
@@ -100,11 +102,15 @@ final class OutageTable {
   private Text cell(Cell cell) {
     Sentence text = context.sentence(cell.evidence());
     if (cell.isDisputed()) {
- Cell other = cell.disagreesWith().orElseThrow();
- return text.text("? Which is right: \"" + words(cell) + "\" (").linked("analysis").text(") or \"" + words(other) + "\" (")
-  .add(context.sentence(other.evidence()).linked("agent").cell()).text(")?" + (cell.note().isEmpty() ? "" : " " + cell.note())).cell();
-}
-if (!cell.isEstablished()) {
+      Cell other = cell.disagreesWith().orElseThrow();
+      return text.text("? Which is right: \"" + words(cell) + "\" (")
+          .linked("analysis")
+          .text(") or \"" + words(other) + "\" (")
+          .add(context.sentence(other.evidence()).linked("agent").cell())
+          .text(")?" + (cell.note().isEmpty() ? "" : " " + cell.note()))
+          .cell();
+    }
+    if (!cell.isEstablished()) {
       text.text("?");
     } else if (cell.outcome().orElseThrow().compareTo(Outcome.LOSES_WORK) <= 0) {
       text.bold(words(cell));
@@ -115,22 +121,32 @@ if (!cell.isEstablished()) {
     if (cell.isEstablished() && cell.author() == Cell.Author.AGENT) {
       text.text(" (").linked("agent").text(")");
     }
-    agreeingNote(cell).ifPresent(it -> text.text(" (").add(context.sentence(List.of(it.at())).linked("agent").cell()).text(": " + it.note() + ")"));
-cell.disagreesWith()
+    agreeingNote(cell)
+        .ifPresent(
+            it ->
+                text.text(" (")
+                    .add(context.sentence(List.of(it.at())).linked("agent").cell())
+                    .text(": " + it.note() + ")"));
+    cell.disagreesWith()
         .filter(OutageTable::isWorthChecking)
         .ifPresent(
             other ->
                 text.text(" (")
                     .add(context.sentence(other.evidence()).linked(source(other)).cell())
                     .text(other.author() == Cell.Author.FILES ? ")" : ": " + words(other) + ")"));
-return text.cell();
-}
+    return text.cell();
+  }
 
-/** What an agent adds to an outcome that the files establish. */
-private Optional<AgentAnswer> agreeingNote(Cell cell) {
- return Optional.ofNullable(context.function(cell).answers().ofAgent().get(cell.component()))
-  .filter(it -> !it.note().isEmpty() && cell.note().isEmpty() && cell.author() == Cell.Author.FILES && !cell.isOpen());
-}
+  /** What an agent adds to an outcome that the files establish. */
+  private Optional<AgentAnswer> agreeingNote(Cell cell) {
+    return Optional.ofNullable(context.function(cell).answers().ofAgent().get(cell.component()))
+        .filter(
+            it ->
+                !it.note().isEmpty()
+                    && cell.note().isEmpty()
+                    && cell.author() == Cell.Author.FILES
+                    && !cell.isOpen());
+  }
 
   /** Readers can check a cited call or answer, but not a call that was not found. */
   private static boolean isWorthChecking(Cell other) {
@@ -146,13 +162,13 @@ private Optional<AgentAnswer> agreeingNote(Cell cell) {
     };
   }
 
-  private static String words(Cell cell) {
+  private String words(Cell cell) {
     // An answer is printed as it was given.
     Optional<ComponentNeed> found =
         cell.need().filter(unused -> cell.author() == Cell.Author.FILES);
     Outcome outcome = cell.outcome().orElseThrow();
     boolean isPlain = found.map(ComponentNeed::certain).orElse(true);
-return switch (outcome) {
+    return switch (outcome) {
       case STOPS, STOPS_IN_PART ->
           (ImpactWords.verb(1, isPlain, "stop")
                   + " "
@@ -162,11 +178,22 @@ return switch (outcome) {
               .strip();
       case WRONG_ANSWER -> "gives a wrong or empty answer";
       case LOSES_WORK -> "can lose work";
-      case PARKS_WORK ->
-          ImpactWords.verb(1, isPlain, "park") + " the work in an error queue";
-      case LATE -> found.filter(ComponentNeed::isFollowUp).isPresent() ? "works; follow-up work is late" : "finishes late";
+      case PARKS_WORK -> ImpactWords.verb(1, isPlain, "park") + " the work in an error queue";
+      case LATE ->
+          found.map(ComponentNeed::isFollowUp).orElseGet(() -> isBehindRoutes(cell))
+              ? "works; follow-up work is late"
+              : "finishes late";
       case DEGRADED -> ImpactWords.verb(1, isPlain, "work") + " without it";
       case UNAFFECTED -> "not affected";
     };
+  }
+
+  private boolean isBehindRoutes(Cell cell) {
+    return context.function(cell).starts().stream()
+        .allMatch(
+            it ->
+                it.by() == SystemFunction.Cause.REQUEST
+                    && !it.route().isEmpty()
+                    && !it.handler().equals(cell.component()));
   }
 }

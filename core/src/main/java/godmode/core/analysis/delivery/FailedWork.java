@@ -35,7 +35,7 @@ public enum FailedWork {
                     // A consumer that swallows some errors may acknowledge failed work, so retries
                     // are not certain.
                     .filter(fate -> fate != RETRIED || !ReceiveStage.ignoresErrors(consumer))
-.filter(fate -> fate != RETRIED || !leavesUnacknowledged(consumer))
+                    .filter(fate -> fate != RETRIED || !leavesUnacknowledged(consumer))
                     .filter(
                         fate ->
                             fate == LOST || !Reassurance.isPresumed(consumer.trigger().options())))
@@ -125,8 +125,9 @@ public enum FailedWork {
     return options.number(HandlerOption.ATTEMPTS).isPresent();
   }
 
-/** Such a message may return only when the consumer reconnects, or be passed by a later one. */
-private static boolean leavesUnacknowledged(Handler consumer) {
- return ReceiveStage.isManual(consumer.trigger().options()) && ReceiveStage.endingOf(consumer) != Handler.Ending.REQUEUES;
-}
+  /** Such a message may return only when the consumer reconnects, or be passed by a later one. */
+  private static boolean leavesUnacknowledged(Handler consumer) {
+    return ReceiveStage.isManual(consumer.trigger().options())
+        && ReceiveStage.endingOf(consumer) != Handler.Ending.REQUEUES;
+  }
 }

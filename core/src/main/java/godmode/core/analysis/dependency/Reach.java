@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Walks the dependency graph from the entry points of functions, such as {@code POST /orders}, to
@@ -133,8 +132,6 @@ public final class Reach {
     steps.addAll(guesses);
     return steps;
   }
-
-  
 
   private void walk(Deque<Step> pending, Set<State> visited, List<Step> steps) {
     while (!pending.isEmpty()) {

@@ -84,6 +84,8 @@ final class BehaviorAnalysis {
                         .broker()
                         .filter(broker -> function.answers().denies(broker.id()))
                         .isEmpty())
+            // What a consumer does is not this function's work if the function does not need it.
+            .filter(it -> !function.answers().denies(it.path().consumer()))
             .toList();
     List<StoreAnalysis> writtenStores =
         storesOfWork(

@@ -56,20 +56,32 @@ public record Cell(
   }
 
   /** Whether an agent contradicts the files, so that neither counts until a person decides. */
-public boolean isDisputed() {
- return !isEstablished() && disagreesWith.isPresent();
-}
+  public boolean isDisputed() {
+    return !isEstablished() && disagreesWith.isPresent();
+  }
 
-/** Whether some routes are known to stop, and it is unknown whether all do. */
-public boolean stopsAtLeastInPart() {
- return author == Author.FILES && says(Outcome.STOPS_IN_PART) && need.filter(it -> it.extent() == ComponentNeed.Extent.SOME_OR_ALL).isPresent();
-}
+  /** Whether some routes are known to stop, and it is unknown whether all do. */
+  public boolean stopsAtLeastInPart() {
+    return author == Author.FILES
+        && says(Outcome.STOPS_IN_PART)
+        && need.filter(it -> it.extent() == ComponentNeed.Extent.SOME_OR_ALL).isPresent();
+  }
 
-Cell disputedBy(Cell other) {
- return new Cell(function, component, outcome, Certainty.GUESSED, author, reason, evidence, note, need, Optional.of(other));
-}
+  Cell disputedBy(Cell other) {
+    return new Cell(
+        function,
+        component,
+        outcome,
+        Certainty.GUESSED,
+        author,
+        reason,
+        evidence,
+        note,
+        need,
+        Optional.of(other));
+  }
 
-Cell against(Optional<Cell> other) {
+  Cell against(Optional<Cell> other) {
     return new Cell(
         function, component, outcome, certainty, author, reason, evidence, note, need, other);
   }

@@ -54,9 +54,11 @@ final class CellGuesses {
       return new Guess(Optional.empty(), "the files do not show who uses " + component);
     }
     if (!row.isFollowed() && isOnlyDatabase(component)) {
- return new Guess(Optional.empty(), component + " is the only database, but nothing shows that this function uses it");
-}
-return queueOfWorker(component)
+      return new Guess(
+          Optional.empty(),
+          component + " is the only database, but nothing shows that this function uses it");
+    }
+    return queueOfWorker(component)
         .map(it -> new Guess(Outcome.LATE, component + " may take work from " + it))
         .orElseGet(
             () ->

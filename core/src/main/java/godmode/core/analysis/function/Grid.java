@@ -1,7 +1,7 @@
 package godmode.core.analysis.function;
 
-import godmode.core.analysis.failure.FailureModel;
 import godmode.core.analysis.dependency.DependencyGraph;
+import godmode.core.analysis.failure.FailureModel;
 import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.Service;
@@ -108,6 +108,10 @@ public final class Grid {
 
   private static boolean isTelemetry(String component, Design design) {
     return design.service(component).filter(it -> it.type().observes()).isPresent()
-        || design.cluster(component).filter(it -> design.isObservabilityStore(it) || FailureModel.of(design, it).isAlarmTopic()).isPresent();
+        || design
+            .cluster(component)
+            .filter(
+                it -> design.isObservabilityStore(it) || FailureModel.of(design, it).isAlarmTopic())
+            .isPresent();
   }
 }

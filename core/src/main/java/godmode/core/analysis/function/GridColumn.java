@@ -1,7 +1,7 @@
 package godmode.core.analysis.function;
 
-import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.dependency.Step;
+import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.impact.Needs;
 import godmode.core.assembly.design.AgentAnswer;
 import godmode.core.assembly.design.DeclaredNeeds;
@@ -77,14 +77,17 @@ final class GridColumn {
       return unsettled(found);
     }
     Optional<Cell> implied = implied(found);
-return Optional.ofNullable(function.answers().ofAgent().get(component))
- .filter(it -> implied.isEmpty() && !agrees(found, it.outcome()))
- .map(it -> found.disputedBy(answered(component, DeclaredNeeds.Answer.of(it), Optional.empty())))
- .orElseGet(() -> found.against(implied));
-}
+    return Optional.ofNullable(function.answers().ofAgent().get(component))
+        .filter(it -> implied.isEmpty() && !agrees(found, it.outcome()))
+        .map(
+            it ->
+                found.disputedBy(
+                    answered(component, DeclaredNeeds.Answer.of(it), Optional.empty())))
+        .orElseGet(() -> found.against(implied));
+  }
 
-private static boolean agrees(Cell found, Outcome answer) {
- return found.says(answer) || (answer == Outcome.STOPS && found.stopsAtLeastInPart());
+  private static boolean agrees(Cell found, Outcome answer) {
+    return found.says(answer) || (answer == Outcome.STOPS && found.stopsAtLeastInPart());
   }
 
   /** An answer may say more than the code shows, such as what a caught error leads to. */
@@ -215,21 +218,27 @@ private static boolean agrees(Cell found, Outcome answer) {
   }
 
   private boolean isEffectKnown(ComponentNeed need) {
- return switch (need.effect()) {
-  // While a listener pauses, the senders decide whether its work is kept.
-  case PAUSED, LATE_OR_LOST -> false;
-  case LATE -> need.isAlwaysUsed();
-  case STOPS -> !isUnknownPart(need.step());
-  case DEGRADED, SET_ASIDE, LOST -> true;
- };
-}
+    return switch (need.effect()) {
+      // While a listener pauses, the senders decide whether its work is kept.
+      case PAUSED, LATE_OR_LOST -> false;
+      case LATE -> need.isAlwaysUsed();
+      case STOPS -> !isUnknownPart(need.step());
+      case DEGRADED, SET_ASIDE, LOST -> true;
+    };
+  }
 
-/** Beside another service's background work, a program without routes may take no requests. */
-private boolean isUnknownPart(Step step) {
- return step.isStart() && step.route().isEmpty() && function.starts().stream().anyMatch(it -> it.by() != SystemFunction.Cause.REQUEST && !it.handler().equals(step.component()));
-}
+  /** Beside another service's background work, a program without routes may take no requests. */
+  private boolean isUnknownPart(Step step) {
+    return step.isStart()
+        && step.route().isEmpty()
+        && function.starts().stream()
+            .anyMatch(
+                it ->
+                    it.by() != SystemFunction.Cause.REQUEST
+                        && !it.handler().equals(step.component()));
+  }
 
-private Cell guessed(String component, CellGuesses.Guess guess, Optional<ComponentNeed> need) {
+  private Cell guessed(String component, CellGuesses.Guess guess, Optional<ComponentNeed> need) {
     return new Cell(
         function.name(),
         component,

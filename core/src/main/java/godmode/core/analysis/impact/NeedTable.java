@@ -1,9 +1,5 @@
 package godmode.core.analysis.impact;
 
-import godmode.core.assembly.evidence.Connection;
-import java.util.HashSet;
-import java.util.Set;
-import godmode.core.facts.fact.RuleSubject;
 import godmode.core.analysis.dependency.AnsweredSteps;
 import godmode.core.analysis.dependency.CoverIndex;
 import godmode.core.analysis.dependency.DependencyGraph;
@@ -14,18 +10,21 @@ import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.DeclaredFunction;
 import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.Design;
+import godmode.core.assembly.evidence.Connection;
 import godmode.core.assembly.evidence.Wiring;
 import godmode.core.assembly.naming.ServiceName;
 import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.EdgeType;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Says what the work of one deployment needs. Impacts, risks, requirements and the page read it.
@@ -127,30 +126,41 @@ public final class NeedTable {
   }
 
   /**
- * Gateways and brokers route by rules of their own, so work that involves one may need anything.
- * Libraries use what a service is connected to without a call in its code.
- */
-private Set<String> beyondCode(List<SystemFunction> entries, List<Step> steps) {
- DependencyGraph graph = DependencyGraph.of(design);
- if (steps.stream().filter(this::isWorthProposing).anyMatch(this::isRouted)) {
-  return graph.nodes().stream().map(RuleSubject::id).collect(Collectors.toSet());
- }
- Set<String> open = new HashSet<>();
- List<String> reached = steps.stream().map(Step::component).toList();
- while (open.addAll(reached)) {
-  reached = reached.stream().flatMap(it -> design.linksFrom(it).stream()).map(Connection::target).distinct().toList();
- }
- open.addAll(storesWithoutClient);
- entries.stream().flatMap(it -> it.starts().stream()).forEach(it -> open.addAll(it.access().mayPass()));
- return open;
-}
+   * Gateways and brokers route by rules of their own, so work that involves one may need anything.
+   * Libraries use what a service is connected to without a call in its code.
+   */
+  private Set<String> beyondCode(List<SystemFunction> entries, List<Step> steps) {
+    DependencyGraph graph = DependencyGraph.of(design);
+    if (steps.stream().filter(this::isWorthProposing).anyMatch(this::isRouted)) {
+      return graph.nodes().stream().map(RuleSubject::id).collect(Collectors.toSet());
+    }
+    Set<String> open = new HashSet<>();
+    List<String> reached = steps.stream().map(Step::component).toList();
+    while (open.addAll(reached)) {
+      reached =
+          reached.stream()
+              .flatMap(it -> design.linksFrom(it).stream())
+              .map(Connection::target)
+              .distinct()
+              .toList();
+    }
+    open.addAll(storesWithoutClient);
+    entries.stream()
+        .flatMap(it -> it.starts().stream())
+        .forEach(it -> open.addAll(it.access().mayPass()));
+    return open;
+  }
 
-private boolean isRouted(Step step) {
- return step.isPassed() || step.type() == EdgeType.QUEUED
-  || design.cluster(step.component()).filter(it -> it.type() == ComponentType.BROKER).isPresent();
-}
+  private boolean isRouted(Step step) {
+    return step.isPassed()
+        || step.type() == EdgeType.QUEUED
+        || design
+            .cluster(step.component())
+            .filter(it -> it.type() == ComponentType.BROKER)
+            .isPresent();
+  }
 
-private boolean hidesCalls(Step step) {
+  private boolean hidesCalls(Step step) {
     boolean runsCode =
         step.isStart()
             || design

@@ -95,7 +95,7 @@ class ImpactAnalysisTest {
     "db, false, true",
     "db ..., false, false",
     "stock, false, false",
-"~db, false, false",
+    "~db, false, false",
     "db ..., true, true"
   })
   void only_followed_code_or_people_rule_a_need_out(
