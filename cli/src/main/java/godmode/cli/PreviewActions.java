@@ -1,12 +1,15 @@
 package godmode.cli;
 
 import godmode.core.assembly.design.PageEdit;
+import godmode.core.facts.vocabulary.EdgeType;
 import godmode.core.judgment.risk.Risk;
 import godmode.engine.interview.PageEditor;
+import godmode.engine.names.TypedComponentNames;
 import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.page.Correction;
 import godmode.templates.page.LineId;
 import godmode.templates.page.PagePreview.Entry;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -50,6 +53,38 @@ record PreviewActions(PageEditor editor, CorrectionDialog dialog, Consumer<Entry
 
   String add() {
     return editOwn(editor.newRisk());
+  }
+
+  String addArrow() {
+    try {
+      String source = component("Which component uses another?");
+      String target = component("What does " + source + " use?");
+      boolean waits =
+          dialog
+              .required("Does all work of " + source + " fail without " + target + "? (y/n)")
+              .matches("(?i)y|yes");
+      return waits || dialog.required("Does all of it go on? (y/n)").matches("(?i)y|yes")
+          ? editor
+              .addArrow(source, target, waits ? EdgeType.WAITS : EdgeType.OPTIONAL)
+              .orElse("Recorded under 'needs' in the design record.")
+          : UNCHANGED + " Say in the grid which functions need it.";
+    } catch (CorrectionDialog.Canceled e) {
+      return UNCHANGED;
+    }
+  }
+
+  private String component(String question) throws CorrectionDialog.Canceled {
+    TypedComponentNames names = new TypedComponentNames(editor.cells().design());
+    while (true) {
+      List<String> ids = names.matching(dialog.required(question + " Enter cancels."));
+      if (ids.size() == 1) {
+        return ids.get(0);
+      }
+      dialog.say(
+          ids.isEmpty()
+              ? "No component has that name."
+              : "That can mean " + String.join(" or ", ids) + ".");
+    }
   }
 
   String correct(Entry entry) {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** Prints the page with numbered lines and reads typed edits, where nothing can be redrawn. */
 final class PreviewPrompts {
   private static final String HELP =
-      "Enter accepts the page. Or type 'strike 21', 'correct 21', 'restore 21', 'add' for a risk or fix of your own, or 'show'. If a fix does not apply, type its number and the reason, such as '2 this profile is never deployed'.";
+      "Enter accepts the page. Or type 'strike 21', 'correct 21', 'restore 21', 'add' for a risk or fix of your own, 'arrow' for a missing arrow, or 'show'. If a fix does not apply, type its number and the reason, such as '2 this profile is never deployed'.";
 
   /** Matches {@code strike 21}, {@code 2 never deployed} or {@code reject 2: never deployed}. */
   private static final Pattern EDIT =
@@ -63,7 +63,12 @@ final class PreviewPrompts {
         showAll();
       } else {
         dialog.echo(input.text());
-        dialog.say(input.text().equalsIgnoreCase("add") ? actions.add() : edit(input.text()));
+        dialog.say(
+            switch (input.text().toLowerCase(Locale.ROOT)) {
+              case "add" -> actions.add();
+              case "arrow" -> actions.addArrow();
+              default -> edit(input.text());
+            });
         showChanges();
       }
     }

@@ -45,6 +45,8 @@ final class PreviewScreen {
         return Optional.empty();
       } else if (key.is('a')) {
         return Optional.of(actions::add);
+      } else if (key.is('+')) {
+        return Optional.of(actions::addArrow);
       } else if (key.is('c') && entry.isPresent()) {
         return Optional.of(() -> actions.correct(entry.get()));
       } else if (key.is('n') && entry.isPresent()) {
@@ -65,8 +67,8 @@ final class PreviewScreen {
 
   private void navigate(Key.Control key) {
     switch (key) {
-      case UP -> view.move(-1);
-      case DOWN -> view.move(1);
+      case UP, LEFT -> view.move(-1);
+      case DOWN, RIGHT -> view.move(1);
       case PAGE_UP -> view.turn(-1);
       case PAGE_DOWN -> view.turn(1);
       case HOME -> view.select(0);

@@ -2,6 +2,7 @@ package godmode.cli;
 
 import godmode.cli.screen.FullScreen;
 import godmode.cli.screen.ScreenText;
+import godmode.templates.page.PagePreview;
 import godmode.templates.page.PagePreview.Entry;
 import godmode.templates.page.Section;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /** The scrolling text of the preview. It remembers which rows have been on the screen. */
 final class PreviewView implements FullScreen.View {
   private static final String KEYS =
-      "Up/Down  x strike  c correct  u restore  n does not apply  a add a risk or fix";
+      "Up/Down  x strike  c correct  u restore  n does not apply  a add a risk  + arrow";
 
   /** The title, a rule, the message and the keys. */
   private static final int FIXED_ROWS = 4;
@@ -35,9 +36,23 @@ final class PreviewView implements FullScreen.View {
   private record Words(Section.Kind section, String id, String text) {}
 
   /**
-   * @param entry the index of its entry; a heading belongs to the one below it
+   * @param entry the index of its first entry; a heading belongs to the one below it
+   * @param last the index of its last entry, since arrows share rows
+   * @param shown its words, with the selected arrow marked
    */
-  private record Row(int entry, boolean isHeading, Words words) {}
+  private record Row(int entry, int last, boolean isHeading, Words words, String shown) {
+    Row(int entry, boolean isHeading, Words words) {
+      this(entry, entry, isHeading, words, words.text());
+    }
+
+    boolean has(int index) {
+      return entry <= index && index <= last;
+    }
+
+    IntStream entries() {
+      return IntStream.rangeClosed(entry, last);
+    }
+  }
 
   /** Replaces the entries, and keeps the cursor on its line if that still exists. */
   synchronized void update(List<Entry> newEntries, String newMessage) {
@@ -91,7 +106,7 @@ final class PreviewView implements FullScreen.View {
   }
 
   synchronized long unseenLines() {
-    return unseen().map(Row::entry).distinct().count();
+    return unseen().flatMapToInt(Row::entries).distinct().count();
   }
 
   @Override
@@ -108,8 +123,8 @@ final class PreviewView implements FullScreen.View {
     List<String> lines = new ArrayList<>();
     for (Row row : rows.subList(top, Math.min(rows.size(), top + height))) {
       seen.add(row.words());
-      String margin = row.entry() == selected ? "> " : "  ";
-      lines.add((row.isHeading() ? "" : margin) + row.words().text());
+      String margin = row.has(selected) ? "> " : "  ";
+      lines.add((row.isHeading() ? "" : margin) + row.shown());
     }
     lines.addAll(Collections.nCopies(height - lines.size(), ""));
     lines.add(0, "The page will say this");
@@ -134,10 +149,7 @@ final class PreviewView implements FullScreen.View {
   }
 
   private List<Integer> rowsOf(int entry) {
-    return IntStream.range(0, rows.size())
-        .filter(i -> rows.get(i).entry() == entry)
-        .boxed()
-        .toList();
+    return IntStream.range(0, rows.size()).filter(i -> rows.get(i).has(entry)).boxed().toList();
   }
 
   private Stream<Row> unseen() {
@@ -145,18 +157,23 @@ final class PreviewView implements FullScreen.View {
         .filter(
             it ->
                 !it.isHeading()
-                    && !entries.get(it.entry()).isStruck()
+                    && !it.entries().allMatch(i -> entries.get(i).isStruck())
                     && !seen.contains(it.words()));
   }
 
   private List<Row> layOut(int columns) {
     List<Row> all = new ArrayList<>();
-    for (int i = 0; i < entries.size(); i++) {
+    for (int i = 0; i < entries.size(); i = all.get(all.size() - 1).last() + 1) {
       Entry entry = entries.get(i);
       if (i == 0 || entries.get(i - 1).section() != entry.section()) {
         for (String text : List.of("", entry.section().title())) {
           all.add(new Row(i, true, new Words(entry.section(), "", text)));
         }
+      }
+      Optional<Row> arrows = arrowsFrom(i, columns - 3);
+      if (arrows.isPresent()) {
+        all.add(arrows.get());
+        continue;
       }
       for (String text : wrapped("- ", entry, columns - 3)) {
         all.add(new Row(i, false, new Words(entry.section(), entry.id(), text)));
@@ -165,21 +182,58 @@ final class PreviewView implements FullScreen.View {
     return all;
   }
 
+  /** One row for as many arrows with the same opening words as fit; empty if none does. */
+  private Optional<Row> arrowsFrom(int first, int columns) {
+    String text = entries.get(first).text();
+    int end = text.indexOf(PagePreview.BEFORE_TARGET);
+    if (end < 0) {
+      return Optional.empty();
+    }
+    String opening = text.substring(0, end) + PagePreview.BEFORE_TARGET;
+    StringBuilder words = new StringBuilder("- " + opening.strip());
+    StringBuilder shown = new StringBuilder(words);
+    Optional<Row> row = Optional.empty();
+    for (int i = first; i < entries.size(); i++) {
+      Entry entry = entries.get(i);
+      if (entry.section() != Section.Kind.DIAGRAM || !entry.text().startsWith(opening)) {
+        break;
+      }
+      String target = mark(entry) + entry.text().substring(opening.length());
+      words.append(' ').append(target).append(' ');
+      shown.append(i == selected ? ">" + target + "<" : " " + target + " ");
+      if (ScreenText.width(words.toString()) > columns) {
+        break;
+      }
+      row =
+          Optional.of(
+              new Row(
+                  first,
+                  i,
+                  false,
+                  new Words(entry.section(), entry.id(), words.toString()),
+                  shown.toString()));
+    }
+    return row;
+  }
+
   /** An entry that hangs beside a label. The cells of a table's row are indented further. */
   static List<String> wrapped(String label, Entry entry, int columns) {
-    String mark =
-        switch (entry.state()) {
-          case SHOWN -> "";
-          case STRUCK -> "[struck] ";
-          case STRUCK_BY_AGENT -> "[struck by an agent] ";
-          case OUTDATED -> "[outdated correction, not on the page] ";
-        };
+
     List<String> lines = new ArrayList<>();
-    for (String part : (mark + entry.text()).split("\n", -1)) {
+    for (String part : (mark(entry) + entry.text()).split("\n", -1)) {
       String indent = " ".repeat(label.length() + (lines.isEmpty() ? 0 : 2));
       ScreenText.wrap(part, columns - indent.length())
           .forEach(it -> lines.add((lines.isEmpty() ? label : indent) + it));
     }
     return lines;
+  }
+
+  private static String mark(Entry entry) {
+    return switch (entry.state()) {
+      case SHOWN -> "";
+      case STRUCK -> "[struck] ";
+      case STRUCK_BY_AGENT -> "[struck by an agent] ";
+      case OUTDATED -> "[outdated correction, not on the page] ";
+    };
   }
 }

@@ -201,4 +201,14 @@ class PreviewRunTest {
     assertThat(shop.text(RECORD))
         .containsSubsequence("dismissed:", "data-loss:db", "because: never deployed");
   }
+
+  @Test
+  void an_added_arrow_is_recorded_and_drawn() throws IOException {
+    shop.with("compose.yaml", COMPOSE + "  mailer: {image: acme/mailer}\n");
+
+    assertThat(typing("arrow\nnobody\napi\nmailer\nn\ny\n"))
+        .contains("No component has that name.", "api uses: mailer");
+    assertThat(shop.text(RECORD)).contains("optional: [mailer]");
+    assertThat(regenerated()).contains("[\"mailer\"]");
+  }
 }

@@ -49,4 +49,18 @@ class PreviewViewTest {
     assertThat(view.lines(80, 24)).noneMatch(it -> it.contains("moved up"));
     assertThat(readToTheEnd()).contains("moved up");
   }
+
+  @Test
+  void arrows_share_rows_and_are_selected_one_by_one() {
+    view.update(
+        IntStream.range(0, 40)
+            .mapToObj(it -> "api" + it / 4 + " uses: db" + it)
+            .map(it -> new Entry(Section.Kind.DIAGRAM, it, State.SHOWN, it, Optional.empty()))
+            .toList(),
+        "");
+    view.move(5);
+
+    assertThat(view.lines(80, 24)).contains("> - api1 uses: db4 >db5< db6  db7 ");
+    assertThat(view.unseenLines()).isZero();
+  }
 }

@@ -67,8 +67,7 @@ class OutageCellsTest {
 
   /** The lines of the diagram, with names in place of ids. */
   private static List<String> arrows(Design design) {
-    FunctionDiagram diagram = new FunctionDiagram(design, it -> it);
-    String chart = diagram.mermaid(diagram.arrows());
+    String chart = chart(design);
     String named = chart;
     for (var box : Pattern.compile("(n\\d+)[(\\[]+\"([\\w-]+)").matcher(chart).results().toList()) {
       named = named.replaceAll("\\b" + box.group(1) + "\\b", box.group(2));
@@ -112,9 +111,8 @@ class OutageCellsTest {
 
     assertThat(arrows(design))
         .contains("videos --> index")
-        .contains("search -->|\"needs\"| web-client", "work -->|\"needs\"| rabbit")
-        .filteredOn(it -> !it.startsWith("search ") && !it.startsWith("work "))
         .noneMatch(it -> it.contains("web-client") || it.contains("rabbit"));
+    assertThat(chart(design)).containsSubsequence("also used", "web-client", "end\n");
   }
 
   @Test
@@ -207,5 +205,55 @@ class OutageCellsTest {
 
     assertThat(cells(design, 0)).contains("may stop without cache");
     assertThat(cells(design, 1)).contains("stops without cache");
+  }
+
+  private static String chart(Design design) {
+    FunctionDiagram diagram = new FunctionDiagram(design, it -> it);
+    return diagram.mermaid(diagram.arrows());
+  }
+
+  @Test
+  void a_gatekeeper_passes_nothing_on_and_a_shared_address_is_a_guess() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with("all.env", "DATABASE_URL=mysql://db:3306/app\n")
+            .with(
+                "compose.yaml",
+                """
+        name: shop
+        services:
+          edge: {image: "traefik:v3.1", ports: ["80:80"], command: [--providers.docker=true]}
+          guard: {image: "acme/guard:1", env_file: all.env, depends_on: [db]}
+          api:
+            image: acme/api:1
+            env_file: all.env
+            labels:
+              - traefik.http.routers.api.rule=PathPrefix(`/api`)
+              - traefik.http.routers.api.middlewares=check
+              - traefik.http.middlewares.check.forwardauth.address=http://guard:80/check
+          db: {image: "mariadb:11"}
+        """);
+    Design design = design(shop, "order: {covers: [api]}");
+
+    assertThat(arrows(design))
+        .containsExactlyInAnyOrder(
+            "users --> edge", "edge --> guard", "edge --> api", "guard --> db", "api -.-> db");
+    assertThat(chart(design)).doesNotContain("MySQL");
+  }
+
+  @Test
+  void a_large_diagram_folds_private_stores_and_alike_services() throws IOException {
+    StringBuilder compose = new StringBuilder("name: shop\nservices:\n");
+    for (char name = 'a'; name <= 'g'; name++) {
+      compose.append(
+          "  s%s: {image: acme/s%s, ports: ['80'], environment: {DATABASE_URL: 'postgres://d%s/x'}}\n"
+              .formatted(name, name, name == 'g' ? 'f' : name));
+      compose.append("  d%s: {image: 'postgres:17'}\n".formatted(name));
+    }
+    Shop shop = new Shop(folder).with("compose.yaml", compose.toString());
+
+    assertThat(chart(design(shop, "order: {covers: [sa, sb, sc, sd, se, sf, sg]}")))
+        .contains("sa<br/>with da", "sf<br/>sg")
+        .doesNotContain("with df");
   }
 }

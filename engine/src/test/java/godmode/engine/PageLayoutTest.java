@@ -293,7 +293,7 @@ class PageLayoutTest {
                 "shop",
                 "functions.buy.without.stops",
                 "smtp"))
-        .contains("\"smtp\"", "([\"buy\"])", "-->|\"needs\"|");
+        .contains("\"smtp\"", "also used");
   }
 
   @Test

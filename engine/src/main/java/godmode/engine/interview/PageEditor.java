@@ -5,6 +5,7 @@ import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.assembly.design.DismissedRisk;
 import godmode.core.assembly.design.PageEdit;
 import godmode.core.assembly.design.PageEdit.Field;
+import godmode.core.facts.vocabulary.EdgeType;
 import godmode.core.judgment.risk.Risk;
 import godmode.engine.session.Session;
 import godmode.templates.page.LineId;
@@ -122,6 +123,27 @@ public final class PageEditor {
   public void withdrawDismissals() {
     session.answers().withdraw(path -> DesignRecordKey.split(path).get(0).equals("dismissed"));
     saveDraft.run();
+  }
+
+  /** Declares a dependency, which the analysis follows, too. */
+  public Optional<String> addArrow(String source, String target, EdgeType type) {
+    if (source.equals(target)) {
+      return Optional.of("An arrow needs two different components.");
+    }
+    if (Stream.of(EdgeType.values())
+        .anyMatch(it -> declared().list(needs(source, it)).contains(target))) {
+      return Optional.of("The design record already has this under 'needs'. Change it there.");
+    }
+    String path = needs(source, type);
+    return record(
+        Map.of(
+            path,
+            Stream.concat(declared().list(path).stream(), Stream.of(target))
+                .collect(Collectors.joining(", "))));
+  }
+
+  private static String needs(String source, EdgeType type) {
+    return DesignRecordKey.of("needs.*." + type, source);
   }
 
   private static String section(Entry entry) {

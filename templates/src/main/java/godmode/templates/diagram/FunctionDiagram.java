@@ -11,10 +11,12 @@ import godmode.core.analysis.function.UserFunction;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.ConnectionKind;
+import godmode.core.assembly.evidence.DetectionSite;
 import godmode.core.assembly.evidence.Wiring;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.fact.Conclusion;
+import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.EdgeType;
 import godmode.core.judgment.wording.ProductNames;
@@ -38,10 +40,10 @@ public final class FunctionDiagram {
   /** The key of the box for users, which no component has. */
   private static final String USERS = "";
 
-  /** Begins the key of the box for a function. */
-  private static final String FUNCTION = "the function ";
+  /** Stands for the source of a need to which no connection is known. */
+  private static final String UNKNOWN = "?";
 
-  /** Above this many arrows, a guessed one is left out if another arrow reaches its target. */
+  /** Above this many arrows, the guesses that explain nothing are left out. */
   private static final int ARROWS_MAX = 16;
 
   /** Further components are drawn only if a confirmed function needs them. */
@@ -70,6 +72,10 @@ public final class FunctionDiagram {
 
     public boolean isFromUsers() {
       return from.equals(USERS);
+    }
+
+    public boolean hasUnknownSource() {
+      return from.equals(UNKNOWN);
     }
   }
 
@@ -100,8 +106,16 @@ public final class FunctionDiagram {
             .flatMap(it -> grid.column(it.name()).stream())
             .filter(it -> it.isAffected() && it.isEstablished())
             .map(Cell::component);
+    Stream<String> declared = declaredEdges().flatMap(it -> Stream.of(it.source(), it.target()));
     this.components =
-        Stream.concat(needed.stream().limit(COMPONENTS_MAX), answered).distinct().toList();
+        Stream.of(needed.stream().limit(COMPONENTS_MAX), answered, declared)
+            .flatMap(it -> it)
+            .distinct()
+            .toList();
+  }
+
+  private Stream<Edge> declaredEdges() {
+    return graph.edges().stream().filter(it -> it.basis() == Wiring.Basis.DECLARED);
   }
 
   /** Draws some of the {@link #arrows}; empty if there are none. */
@@ -113,30 +127,42 @@ public final class FunctionDiagram {
     if (hasArrow(USERS, arrows)) {
       chart.node(USERS, NodeShape.ROUND, List.of("users"));
     }
-    for (UserFunction function : grid.functions()) {
-      if (hasArrow(FUNCTION + function.label(), arrows)) {
-        chart.node(FUNCTION + function.label(), NodeShape.ROUND, List.of(function.label()));
-      }
+    List<Arrow> links = arrows.stream().filter(it -> !it.hasUnknownSource()).toList();
+    FoldedBoxes boxes =
+        new FoldedBoxes(
+            components.stream().filter(it -> hasArrow(it, links)).toList(), links, this::type);
+    boxes.all().forEach(it -> draw(chart, it, boxes.storesOf(it.get(0))));
+    if (hasArrow(UNKNOWN, arrows)) {
+      chart.open("also used");
+      arrows.stream()
+          .filter(Arrow::hasUnknownSource)
+          .forEach(it -> draw(chart, List.of(it.to()), List.of()));
+      chart.close();
     }
-    List<String> drawn = components.stream().filter(it -> hasArrow(it, arrows)).toList();
-    drawn.forEach(
-        id ->
-            chart.node(
-                id,
-                NodeShape.of(type(id)),
-                List.of(label(id), design.cluster(id).map(ProductNames::of).orElse(""))));
-    if (needed.size() > components.size()) {
-      chart.node(
-          "\0more", NodeShape.ROUND, List.of(needed.size() - drawn.size() + " more, not drawn"));
+    if (!components.containsAll(needed)) {
+      long omitted = needed.stream().filter(it -> !hasArrow(it, arrows)).count();
+      chart.node("\0more", NodeShape.ROUND, List.of(omitted + " more, not drawn"));
     }
-    arrows.forEach(
-        it ->
-            chart.edge(
-                it.from(),
-                it.to(),
-                it.isEstablished() ? Flowchart.Line.WAITS : Flowchart.Line.GUESSED,
-                it.meaning().label));
+    links.stream()
+        .filter(it -> chart.has(it.from()) && chart.has(it.to()))
+        .forEach(
+            it ->
+                chart.edge(
+                    it.from(),
+                    it.to(),
+                    it.isEstablished() ? Flowchart.Line.WAITS : Flowchart.Line.GUESSED,
+                    it.meaning().label));
     return chart.toString();
+  }
+
+  private void draw(Flowchart chart, List<String> ids, List<String> stores) {
+    String first = ids.get(0);
+    Stream<String> names =
+        ids.size() == 1 ? Stream.of(label(first), product(first)) : ids.stream().map(this::caption);
+    chart.node(
+        first,
+        NodeShape.of(type(first)),
+        Stream.concat(names, stores.stream().map(it -> "with " + caption(it))).toList());
   }
 
   private static boolean hasArrow(String id, List<Arrow> arrows) {
@@ -149,13 +175,12 @@ public final class FunctionDiagram {
 
   /** All that the box of a component says, in one line. */
   public String caption(String id) {
-    return label(id)
-        + design
-            .cluster(id)
-            .map(ProductNames::of)
-            .filter(it -> !it.isEmpty())
-            .map(it -> " (" + it + ")")
-            .orElse("");
+    String product = product(id);
+    return label(id) + (product.isEmpty() ? "" : " (" + product + ")");
+  }
+
+  private String product(String id) {
+    return design.cluster(id).map(it -> ProductNames.of(design, it)).orElse("");
   }
 
   private String label(String id) {
@@ -196,13 +221,27 @@ public final class FunctionDiagram {
                     List.of(arrow.from(), arrow.to()),
                     arrow,
                     (earlier, later) -> earlier.certain() ? earlier : later));
+    declaredEdges()
+        .flatMap(it -> arrowOfEdge(it).stream())
+        .forEach(it -> arrowsByPair.putIfAbsent(List.of(it.from(), it.to()), it));
     List<Arrow> arrows = new ArrayList<>(arrowsByPair.values());
     grid.functions().forEach(it -> connectNeeds(it, arrows));
-    // A diagram that only shows where users enter says nothing about dependencies.
-    if (arrows.stream().allMatch(Arrow::isFromUsers)) {
-      return List.of();
+    if (arrows.size() > ARROWS_MAX) {
+      arrows.retainAll(withoutDoubtful(arrows));
     }
-    return arrows.size() <= ARROWS_MAX ? arrows : withoutDoubtful(arrows);
+    for (String id : components) {
+      if (!hasArrow(id, arrows)) {
+        grid.row(id).stream()
+            .filter(FunctionDiagram::isNeed)
+            .findFirst()
+            .ifPresent(it -> arrows.add(needArrow(UNKNOWN, it)));
+      }
+    }
+    // A diagram that only shows where users enter says nothing about dependencies.
+    return arrows.stream().allMatch(Arrow::isFromUsers)
+            || arrows.stream().allMatch(Arrow::hasUnknownSource)
+        ? List.of()
+        : arrows;
   }
 
   /** A store that carries messages can also be read and written. */
@@ -230,13 +269,25 @@ public final class FunctionDiagram {
             .anyMatch(it -> it.says(Outcome.UNAFFECTED) && it.author() != Cell.Author.FILES);
   }
 
-  private static List<Arrow> withoutDoubtful(List<Arrow> arrows) {
+  private List<Arrow> withoutDoubtful(List<Arrow> arrows) {
     Set<String> reachedTargets =
         arrows.stream()
             .filter(Arrow::certain)
             .map(Arrow::to)
             .collect(Collectors.toCollection(HashSet::new));
-    return arrows.stream().filter(it -> it.certain() || reachedTargets.add(it.to())).toList();
+    return arrows.stream()
+        .filter(it -> it.certain() || reachedTargets.add(it.to()) || joinsNeeds(it))
+        .toList();
+  }
+
+  private boolean joinsNeeds(Arrow arrow) {
+    return !arrow.isFromUsers()
+        && grid.functions().stream()
+            .anyMatch(it -> ends(arrow).stream().allMatch(id -> isNeed(grid.cell(it.name(), id))));
+  }
+
+  private static boolean isNeed(Cell cell) {
+    return cell.isAffected() && cell.isEstablished();
   }
 
   private static Set<String> ends(Arrow arrow) {
@@ -245,8 +296,7 @@ public final class FunctionDiagram {
 
   /**
    * Connects a function to each established need that no arrow links to its other components. A
-   * cell does not say who calls whom, so unless that is clear, the arrow starts at a box for the
-   * function.
+   * cell does not say who calls whom, so this is only possible if the function has a single caller.
    */
   private void connectNeeds(UserFunction function, List<Arrow> arrows) {
     List<Cell> needs =
@@ -268,7 +318,7 @@ public final class FunctionDiagram {
                         && it.need().filter(need -> need.step().isPassed()).isEmpty())
             .map(Cell::component)
             .toList();
-    String box = FUNCTION + function.label();
+
     for (Cell need : needs) {
       String id = need.component();
       List<Arrow> links =
@@ -281,12 +331,7 @@ public final class FunctionDiagram {
       if (callers.size() == 1 && handlers.equals(callers) && isCalledOnly(id)) {
         arrows.removeAll(links);
         arrows.add(needArrow(callers.get(0), need));
-      } else if (links.isEmpty()) {
-        arrows.add(needArrow(box, need));
       }
-    }
-    if (hasArrow(box, arrows)) {
-      handlers.forEach(it -> arrows.add(needArrow(box, grid.cell(function.name(), it))));
     }
   }
 
@@ -325,20 +370,30 @@ public final class FunctionDiagram {
           String from = USERS;
           for (String next :
               Stream.concat(start.through().stream(), Stream.of(start.handler())).toList()) {
+            boolean isAsked = !next.equals(start.handler()) && isGatekeeper(next);
             arrows.add(
                 new Arrow(
                     from,
                     next,
                     Meaning.USES,
                     from.equals(USERS)
-                        ? graph.isExposed(next)
+                        ? graph.isExposed(next) && !isAsked
                         : !start.access().presumed().contains(from)));
-            from = next;
+            if (!isAsked) {
+              from = next;
+            }
           }
         }
       }
     }
     return arrows.stream();
+  }
+
+  /** A proxy asks a gatekeeper about a request, and then passes the request on itself. */
+  private boolean isGatekeeper(String id) {
+    return design.wiring().stream()
+        .anyMatch(
+            it -> it.wiring() instanceof Wiring.Entry entry && entry.gatekeepers().contains(id));
   }
 
   private static Stream<Arrow> arrowsOfMessagePath(MessagePath path) {
@@ -361,7 +416,7 @@ public final class FunctionDiagram {
    */
   private Optional<Arrow> arrowOfEdge(Edge edge) {
     boolean isShown =
-        graph.hasAddress(edge.source(), edge.target())
+        (graph.hasAddress(edge.source(), edge.target()) && hasOwnEvidence(edge))
             || (edge.isEstablished() && edge.basis() != Wiring.Basis.CONNECTION);
     boolean targetsStore = type(edge.target()).keepsState();
     if (edge.type() == EdgeType.STARTUP || (!targetsStore && isMessage(edge))) {
@@ -384,6 +439,23 @@ public final class FunctionDiagram {
         type(edge.target()) == ComponentType.BROKER || edge.type() == EdgeType.QUEUED;
     return Optional.of(
         new Arrow(edge.source(), edge.target(), isMessage ? Meaning.SENDS : Meaning.USES, isShown));
+  }
+
+  /**
+   * A line that several components share, as in an env file, does not show which of them use it.
+   */
+  private boolean hasOwnEvidence(Edge edge) {
+    Map<Boolean, Set<SourceLocation>> placesByIsOwn =
+        graph.usesOf(edge.target()).stream()
+            .collect(
+                Collectors.partitioningBy(
+                    it -> it.source().equals(edge.source()),
+                    Collectors.flatMapping(
+                        it -> it.detectionSites().stream().map(DetectionSite::at),
+                        Collectors.toSet())));
+    return !placesByIsOwn
+        .getOrDefault(false, Set.of())
+        .containsAll(placesByIsOwn.getOrDefault(true, Set.of()));
   }
 
   private boolean sends(Edge edge) {

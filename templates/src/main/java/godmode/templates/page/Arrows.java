@@ -1,5 +1,6 @@
 package godmode.templates.page;
 
+import godmode.core.facts.vocabulary.Grouping;
 import godmode.templates.diagram.FunctionDiagram;
 import godmode.templates.diagram.FunctionDiagram.Arrow;
 import java.util.List;
@@ -20,7 +21,7 @@ final class Arrows {
   }
 
   Stream<Line> lines() {
-    return arrows.stream().map(this::line);
+    return Grouping.by(arrows.stream(), this::opening).flatMap(List::stream).map(this::line);
   }
 
   /** Draws the arrows that remain in the section. */
@@ -33,20 +34,29 @@ final class Arrows {
     return LineId.Kind.ARROW.of(arrow.from(), arrow.to());
   }
 
-  private Line line(Arrow arrow) {
-    String verb =
-        switch (arrow.meaning()) {
-          case USES -> " uses ";
-          case SENDS -> " sends messages to ";
-          case NEEDS -> " needs ";
+  /** The preview prints these words once for all arrows that share them. */
+  private String opening(Arrow arrow) {
+    if (arrow.isFromUsers()) {
+      return "Users reach";
+    }
+    if (arrow.hasUnknownSource()) {
+      return "Also used";
+    }
+    return diagram.caption(arrow.from())
+        + switch (arrow.meaning()) {
+          case USES -> " uses";
+          case SENDS -> " sends messages to";
+          case NEEDS -> " needs";
         };
+  }
+
+  private Line line(Arrow arrow) {
     Sentence sentence =
         context
             .sentence(context.definition(arrow.to()))
-            .text(arrow.isFromUsers() ? "Users reach " : diagram.caption(arrow.from()) + verb)
-            .text(diagram.caption(arrow.to()));
+            .text(opening(arrow) + PagePreview.BEFORE_TARGET + diagram.caption(arrow.to()));
     return arrow.isEstablished()
-        ? sentence.text(".").states(id(arrow), arrow)
-        : sentence.text("? (a guess)").asks(id(arrow));
+        ? sentence.states(id(arrow), arrow)
+        : sentence.text(" (a guess)").asks(id(arrow));
   }
 }

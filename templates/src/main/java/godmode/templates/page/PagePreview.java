@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
  * corrections that no longer apply.
  */
 public record PagePreview(List<Entry> entries) {
+  /** Separates the target of an arrow from the words before it. */
+  public static final String BEFORE_TARGET = ": ";
+
   public PagePreview {
     entries = List.copyOf(entries);
   }

@@ -40,7 +40,7 @@ final class StoreTable {
 
   private Statement row(StoreAnalysis store, List<Fault> faults) {
     List<SourceLocation> places = page.definition(store.component());
-    String product = ProductNames.of((Cluster) store.subject());
+    String product = ProductNames.of(page.design(), (Cluster) store.subject());
     Text name =
         page.sentence(places)
             .code(store.component())

@@ -14,10 +14,8 @@ ${line?no_esc}
 <#if it.mermaid?has_content>
 
 <@p.picture it.mermaid/>
-<#if it.hasDashedArrows()>
 
-A dashed arrow is a guess.
-</#if>
+A plain arrow means "is configured to use".<#if it.hasDashedArrows()> A dashed arrow is a guess.</#if>
 </#if>
 <#elseif section.lines?has_content>
 

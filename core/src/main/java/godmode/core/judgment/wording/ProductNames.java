@@ -1,8 +1,10 @@
 package godmode.core.judgment.wording;
 
 import godmode.core.assembly.design.Cluster;
+import godmode.core.assembly.design.Design;
 import godmode.core.facts.catalog.Technology;
 import godmode.core.facts.fact.Attributes;
+import godmode.core.facts.resource.Server;
 import godmode.core.facts.vocabulary.ReplicationFamily;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,10 +18,13 @@ public final class ProductNames {
    * the name of the store already tells. A managed service that is a product of its own has no
    * second name.
    */
-  public static String of(Cluster store) {
+  public static String of(Design design, Cluster store) {
     Optional<String> managedService = store.fact(Attributes.MANAGED_SERVICE).value();
     Optional<Technology> unnamedProduct =
-        store.technology().filter(it -> !contains(store.id(), it.id()));
+        store
+            .technology()
+            .filter(it -> !contains(store.id(), it.id()))
+            .filter(it -> !runsAnotherProgram(design, store, it));
     if (managedService.isEmpty()) {
       return unnamedProduct.map(Technology::name).orElse("");
     }
@@ -35,6 +40,14 @@ public final class ProductNames {
                     .equals(Optional.of(ReplicationFamily.SERVERLESS)))
         .map(it -> it.name() + " on " + managedService.get())
         .orElse(managedService.get());
+  }
+
+  /** One entry of the catalog can stand for several programs, such as MySQL and MariaDB. */
+  private static boolean runsAnotherProgram(Design design, Cluster store, Technology product) {
+    return design.installationsOf(store.id()).stream()
+        .flatMap(it -> it.server().stream())
+        .map(it -> it.value(Server.NAME).shown().toLowerCase(Locale.ROOT))
+        .anyMatch(it -> !contains(product.name(), it));
   }
 
   private static boolean contains(String name, String word) {
