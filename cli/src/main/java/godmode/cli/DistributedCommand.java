@@ -181,6 +181,7 @@ class DistributedCommand implements Callable<Integer> {
       return ExitCode.OK.value();
     }
     String interviewOpening = "";
+boolean isGridsPage = false;
     // With --restart the interview opens even without questions, to discard the saved answers.
     if (isInteractive
         && (interview.hasQuestions()
@@ -191,14 +192,14 @@ class DistributedCommand implements Callable<Integer> {
       out.print(interviewOpening);
       out.println();
       out.flush();
-      holdInterview(session, sections, out, err);
+      isGridsPage = holdInterview(session, sections, out, err);
     }
     refuseConflicts(interview.impossible());
     // Nothing is designed until it is decided how the data behaves in a network partition.
-    // An agent's page is the exception: it says what happens, and leaves that decision to people.
+    // The page of an agent or a grid is the exception: it only says what happens.
     boolean isAgentsPage =
         sections.equals(List.of(ReviewSection.CAP)) && session.submission().hasAnswers();
-    boolean isBlockedByOpenDecision = isDesignRun && !isAgentsPage && interview.isGateClosed();
+    boolean isBlockedByOpenDecision = isDesignRun && !isAgentsPage && !isGridsPage && interview.isGateClosed();
     SessionFiles sessionFiles =
         new SessionFiles(
             session, fileOptions.documents(sections), context.user(), context.clock().instant());
@@ -389,16 +390,19 @@ class DistributedCommand implements Callable<Integer> {
     }
   }
 
-  private void holdInterview(
+  /** Returns whether the page is written even if a CAP choice is open. */
+private boolean holdInterview(
       Session session, List<ReviewSection> sections, PrintWriter out, PrintWriter err)
       throws IOException {
-    new InteractiveSession(
+    InteractiveSession interactive = new InteractiveSession(
             session,
             designSections(sections),
             answerOptions,
             context,
             request(session, sections, List.of()))
-        .hold(fileOptions.isDryRun(), out, err);
+        ;
+interactive.hold(fileOptions.isDryRun(), out, err);
+return interactive.writesPageAnyway();
   }
 
   /** Refuses answers that no system can satisfy, wherever they were given. */

@@ -30,6 +30,8 @@ final class InteractiveSession {
   /** The width and style in which messages are printed. */
   private final ReportRequest request;
 
+private boolean hasGrid;
+
   InteractiveSession(
       Session session,
       List<ReviewSection> sections,
@@ -90,9 +92,8 @@ final class InteractiveSession {
         err.print(WrappedMessage.paragraph(message, request.columns()));
         throw stopped;
       }
-      // The answers go into the design record only if the behavior in a network partition is
-      // decided and no answers contradict each other. Until then, the draft must keep them.
-      if (!interview.isGateClosed() && interview.impossible().isEmpty()) {
+      // The draft must keep the answers until they can go into the design record.
+      if (mayWrite(interview) && interview.impossible().isEmpty()) {
         draft.forget();
       }
     }
@@ -115,14 +116,16 @@ final class InteractiveSession {
         terminalAnswers.offer(new TopologyCorrectionEditor(session, onAnswer));
       }
       terminalAnswers.offer(new DeploymentStep(session, context.interactive(), isDryRun));
-      if (withMap) {
+      boolean hasPage = sections.isEmpty() || sections.contains(ReviewSection.CAP);
+if (hasPage) { terminalAnswers.announcePage(); }
+if (withMap) {
         interview.confirmMap(terminalAnswers, answerOptions.isRestarted());
       }
       interview.run(terminalAnswers);
-      // The CAP page is written only if its section
-      // runs and the behavior in a network partition is decided.
-      if ((sections.isEmpty() || sections.contains(ReviewSection.CAP))
-          && !interview.isGateClosed()) {
+hasGrid = terminalAnswers.hasGrid();
+if (!mayWrite(interview) && !isDryRun) { terminalAnswers.remark("Nothing is written while a store's CAP question is open. Your answers are saved; run the same command to go on."); }
+      if (hasPage
+          && mayWrite(interview)) {
 
         if (!confirmPairsAndPage(terminalAnswers, new PageEditor(session, onAnswer)) && !isDryRun) {
           terminalAnswers.remark(
@@ -146,4 +149,9 @@ final class InteractiveSession {
     answers.confirmPairs();
     return (isShown && before.equals(session.answers().answered())) || answers.confirmPage(editor);
   }
+
+/** The page of a grid says what happens, so it need not wait for a store's CAP choice. */
+boolean writesPageAnyway() { return hasGrid && sections.equals(List.of(ReviewSection.CAP)); }
+
+private boolean mayWrite(Interview interview) { return writesPageAnyway() || !interview.isGateClosed(); }
 }

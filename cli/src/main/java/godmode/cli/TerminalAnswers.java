@@ -41,6 +41,8 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
 
   private boolean hasShownKeyHelp;
 
+private boolean endsWithPage;
+
   /**
    * Whether the latest reply was a typed correction, whose effect the repeated question must show.
    */
@@ -83,7 +85,10 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     deploymentStep = Optional.of(step);
   }
 
-  boolean hasFullScreen() {
+  /** Makes the first question announce the screens that its counter leaves out. */
+void announcePage() { endsWithPage = mapEditor.isPresent(); }
+
+boolean hasFullScreen() {
     return prompt.marks() && FullScreen.fits(terminal);
   }
 
@@ -136,6 +141,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
               + QuestionText.plain(instructions, request)
               + QuestionText.plain(
                   "? details, < back, q finish now, Ctrl-D skip, Ctrl-C quit", request));
+if (endsWithPage) { print(QuestionText.plain("After these questions come the facts kept twice, and a preview of the page.", request)); }
     }
     boolean hasGrid = hasGrid();
     Question shown =
@@ -147,7 +153,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     // The options are ready-made answers to all fields of the question at once.
     if (!question.consequences().options().isEmpty()) {
       SingleChoiceScreen screen =
-          new SingleChoiceScreen(question, progress, prompt, request, this::print);
+          new SingleChoiceScreen(hasGrid ? FunctionQuestions.withApplicableOptions(question, mapEditor.orElseThrow().review()) : question, progress, prompt, request, this::print);
       reply = screen.reply();
       // The user may ask to finish while giving the reason for an answer, which still counts.
       isFinished = screen.isLast();
@@ -166,7 +172,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     return new GridScreen(screen, editor, new GridCommands(screen, editor));
   }
 
-  private boolean hasGrid() {
+  @Override public boolean hasGrid() {
     return hasFullScreen() && mapEditor.filter(it -> GridScreen.hasCells(it.review())).isPresent();
   }
 

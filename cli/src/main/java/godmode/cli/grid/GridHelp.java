@@ -20,7 +20,7 @@ final class GridHelp {
       a  adds a function or component   x  removes a function or component
       k  sets the kind (role) of store  i  shows all about the cell and the stores
       :  takes a typed command, such as 'all need gateway' or 'correct db'
-    Arrow keys, PgUp, PgDn, Home and End move. Tab goes to the next open cell.
+    Arrows, PgUp, PgDn, Home and End move. / finds a row, and Tab an open cell.
     Enter continues, < goes back, q finishes, and Ctrl-C quits and keeps a draft.
     None of these confirms a guess. Enter, or any answer about a function, keeps
     the names of all functions, so rename those that you would not use.

@@ -23,7 +23,7 @@ final class GridLayout {
   private static final int CELL_WIDTH_MAX = 24;
   private static final int HEADING_LINES = 3;
   private static final int DETAIL_LINES = 5;
-  private static final int KEY_LINES = 3;
+  private static final int KEY_LINES = 4;
 
   /** The title, two rules and the keys. */
   private static final int FRAME_LINES = 3 + KEY_LINES;
@@ -48,7 +48,7 @@ final class GridLayout {
     nameWidth =
         Math.min(
             Math.max(longestName + 3, "  if this is down ".length()),
-            Math.max(width * 3 / 8, width - count * CELL_WIDTH_MAX));
+            Math.max(width / 2, width - count * CELL_WIDTH_MAX));
     shownColumns = Window.around(state.column(), (width - nameWidth) / CELL_WIDTH_MIN, count);
     cellWidth = Math.min(CELL_WIDTH_MAX, (width - nameWidth) / shownColumns.size());
   }
@@ -74,13 +74,7 @@ final class GridLayout {
             .toList();
   }
 
-  /** The grid while an edit is being reviewed, which takes a moment in a large system. */
-  static FullScreen.View busy(GridState state) {
-    return (width, height) ->
-        Stream.concat(
-                lines(state, width, height).stream().limit(height - 1L), Stream.of("Reviewing..."))
-            .toList();
-  }
+  
 
   static int pageRows(int height) {
     return Math.max(1, height - FRAME_LINES - HEADING_LINES - DETAIL_LINES);
@@ -142,9 +136,9 @@ final class GridLayout {
   private String row(int index) {
     GridContent.Row row = content.rows().get(index);
     boolean isSelected = index == state.row();
-    // The name matters more than the role, which gives way if little room would be left.
+    // The name matters more than the role, which gives way unless both fit.
     String role =
-        role(row).length() + Math.min(CELL_WIDTH_MIN, ScreenText.width(row.component()))
+        role(row).length() + ScreenText.width(row.component())
                 <= nameWidth - 3
             ? role(row)
             : "";
@@ -195,7 +189,8 @@ final class GridLayout {
             .map(OutcomeWords::of)
             .map(it -> it.key() + " " + it.label())
             .collect(Collectors.joining("  ")),
-        "Shift: whole row  y/c confirm cell/column  Tab next open  n note  r rename",
+        "Shift: whole row  y/c confirm cell/column  Tab next open  n note  / find row",
+"Functions: r rename  a add  m merge  x drop",
         "? all keys  u undo  Enter continues: it keeps the function names, but no guess");
   }
 }

@@ -1,5 +1,6 @@
 package godmode.cli.grid;
 
+import godmode.core.analysis.function.UserFunction;
 import godmode.cli.screen.FullScreen;
 import godmode.cli.screen.Key;
 import godmode.core.analysis.function.Cell;
@@ -49,7 +50,7 @@ public final class GridScreen {
             GridContent.of(editor.grid().design(), editor::isAddedService),
             0,
             0,
-            "What happens to each function while a component is down?"
+            (editor.functions().functions().stream().allMatch(UserFunction::isConfirmed) ? "What happens to each function while a component is down?" : "First make the columns the three to five main things that users do: r renames, a adds, m merges and x drops. Then say what each outage does to them.")
                 + (isAllRead ? "" : " (i lists unread input)"));
   }
 
@@ -125,6 +126,7 @@ public final class GridScreen {
       case 'x' -> edit(structure::remove);
       case 'k' -> edit(structure::setRole);
       case 'u' -> undo();
+case '/' -> Picker.one(screen, "Go to which row?", state.content().components(), it -> it).ifPresent(this::at);
       case 'i' -> GridHelp.show(screen, information());
       case '?' -> GridHelp.show(screen, GridHelp.keys());
       case '<' -> state = state.saying("This is the first screen.");
@@ -153,7 +155,7 @@ public final class GridScreen {
   private void edit(Supplier<Optional<String>> change) {
     Step before = new Step(state, editor.checkpoint());
     Grid gridBefore = editor.grid().grid();
-    screen.show(GridLayout.busy(state));
+    screen.showBusy();
     String message = change.get().orElse("");
     GridContent content = GridContent.of(editor.grid().design(), editor::isAddedService);
     if (content.isEmpty()) {

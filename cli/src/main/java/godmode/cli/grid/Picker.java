@@ -39,7 +39,7 @@ record Picker(
       }
       List<String> chosen = picker.marked.isEmpty() ? picker.selected() : picker.marked;
       if (key.equals(Key.Control.ENTER) && !chosen.isEmpty()) {
-        return chosen;
+        screen.showBusy();return chosen;
       }
       picker = picker.press(key, screen.size().getRows() / 2);
     }

@@ -1,5 +1,6 @@
 package godmode.cli.grid;
 
+import java.util.Comparator;
 import godmode.cli.screen.FullScreen;
 import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.function.UserFunction;
@@ -29,7 +30,7 @@ record StructureEdits(
     UserFunction merged = function();
     List<UserFunction> others =
         editor.functions().functions().stream()
-            .filter(it -> !it.name().equals(merged.name()))
+            .filter(it -> !it.name().equals(merged.name())).sorted(Comparator.comparingInt(it -> state.content().functions().indexOf(it.name())))
             .toList();
     if (others.isEmpty()) {
       return Optional.of("There is no other function.");
@@ -144,6 +145,6 @@ record StructureEdits(
   }
 
   private UserFunction function() {
-    return editor.grid().grid().functions().get(state.column());
+    return editor.grid().grid().functions().stream().filter(it -> it.name().equals(state.cell().function())).findFirst().orElseThrow();
   }
 }

@@ -87,7 +87,7 @@ class GridLayoutTest {
                 "\n",
                 GridLayout.lines(
                     new GridState(LARGE, 0, 4, "").moved(Control.PAGE_DOWN, 10), 80, 24)))
-        .contains("5 more above", "15 more below", "2 more left", "1 more right");
+        .contains("6 more above", "15 more below", "2 more left", "2 more right");
   }
 
   @Test
@@ -114,4 +114,13 @@ class GridLayoutTest {
     assertThat(Stream.of(Outcome.values()).map(it -> OutcomeWords.of(it).key()))
         .doesNotHaveDuplicates();
   }
+
+@Test void columns_keep_their_places_and_cells_when_they_are_reordered_and_renamed() {
+ GridState shown = new GridState(withColumns("buy", "find", "pay"), 0, 1, "").showing(withColumns("pay", "buy", "search"));
+ assertThat(shown).isEqualTo(new GridState(withColumns("buy", "search", "pay"), 0, 1, ""));
+}
+
+private static GridContent withColumns(String... names) {
+ return new GridContent("production", Stream.of(names).map(it -> new GridContent.Column(it, List.of())).toList(), List.of(new GridContent.Row("db", "", Stream.of(names).map(it -> cell(it, Certainty.TRACED, Cell.Author.FILES)).toList())));
+}
 }

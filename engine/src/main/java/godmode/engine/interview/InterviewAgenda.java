@@ -69,6 +69,7 @@ final class InterviewAgenda {
   private final Deque<Question> answeredQuestions = new ArrayDeque<>();
 
   private final Set<String> skippedIds = new LinkedHashSet<>();
+private final Set<QuestionTopic> skippedTopics = EnumSet.noneOf(QuestionTopic.class);
 
   /** The answers that must be given again. */
   private final Set<String> reopenedPaths = new LinkedHashSet<>();
@@ -137,7 +138,7 @@ final class InterviewAgenda {
   /** The questions that are still to be put, in their order. */
   List<Question> questions() {
     return Questionnaire.open(session.review(), reopenedPaths::contains).stream()
-        .filter(this::isAsked)
+        .filter(question -> !skippedTopics.contains(question.topic())).filter(this::isAsked)
         .filter(question -> !skippedIds.contains(question.id()) && !isDone(question))
         .toList();
   }
@@ -418,4 +419,6 @@ final class InterviewAgenda {
   boolean isSettled() {
     return reopenedPaths.isEmpty();
   }
+
+void skip(QuestionTopic topic) { skippedTopics.add(topic); }
 }

@@ -148,14 +148,7 @@ public final class SessionDraft implements AutoCloseable {
     // "decided.PATH" holds the note on an answer: how it was given, its evidence, the rejected
     // recommendation and the reason.
     for (String decisionPath : saved.get().keys("decided")) {
-      String notePrefix = "decided." + DesignRecordKey.key(decisionPath) + ".";
-      notes.put(
-          decisionPath,
-          new Note(
-              saved.get().text(notePrefix + "from").orElse("answered"),
-              saved.get().text(notePrefix + "evidence").orElse(""),
-              saved.get().text(notePrefix + "instead-of").orElse(""),
-              saved.get().text(notePrefix + "because").orElse("")));
+      notes.put(decisionPath, recordedNote(saved.get(), decisionPath));
     }
     // The answer about operations was expanded to entries such as "operations.pay.data".
     if (notes.containsKey("operations")) {
@@ -188,7 +181,13 @@ public final class SessionDraft implements AutoCloseable {
         .collect(Collectors.joining(", "));
   }
 
-  private Optional<DeclaredValues> readDraft() throws IOException {
+  /** How the answer at a path came about, according to a record or a draft. */
+static Note recordedNote(DeclaredValues values, String path) {
+ String prefix = "decided." + DesignRecordKey.key(path) + ".";
+ return new Note(values.text(prefix + "from").orElse("answered"), values.text(prefix + "evidence").orElse(""), values.text(prefix + "instead-of").orElse(""), values.text(prefix + "because").orElse(""));
+}
+
+private Optional<DeclaredValues> readDraft() throws IOException {
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
