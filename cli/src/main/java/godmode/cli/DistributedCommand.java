@@ -181,7 +181,7 @@ class DistributedCommand implements Callable<Integer> {
       return ExitCode.OK.value();
     }
     String interviewOpening = "";
-boolean isGridsPage = false;
+    boolean isGridsPage = false;
     // With --restart the interview opens even without questions, to discard the saved answers.
     if (isInteractive
         && (interview.hasQuestions()
@@ -199,7 +199,8 @@ boolean isGridsPage = false;
     // The page of an agent or a grid is the exception: it only says what happens.
     boolean isAgentsPage =
         sections.equals(List.of(ReviewSection.CAP)) && session.submission().hasAnswers();
-    boolean isBlockedByOpenDecision = isDesignRun && !isAgentsPage && !isGridsPage && interview.isGateClosed();
+    boolean isBlockedByOpenDecision =
+        isDesignRun && !isAgentsPage && !isGridsPage && interview.isGateClosed();
     SessionFiles sessionFiles =
         new SessionFiles(
             session, fileOptions.documents(sections), context.user(), context.clock().instant());
@@ -391,18 +392,18 @@ boolean isGridsPage = false;
   }
 
   /** Returns whether the page is written even if a CAP choice is open. */
-private boolean holdInterview(
+  private boolean holdInterview(
       Session session, List<ReviewSection> sections, PrintWriter out, PrintWriter err)
       throws IOException {
-    InteractiveSession interactive = new InteractiveSession(
+    InteractiveSession interactive =
+        new InteractiveSession(
             session,
             designSections(sections),
             answerOptions,
             context,
-            request(session, sections, List.of()))
-        ;
-interactive.hold(fileOptions.isDryRun(), out, err);
-return interactive.writesPageAnyway();
+            request(session, sections, List.of()));
+    interactive.hold(fileOptions.isDryRun(), out, err);
+    return interactive.writesPageAnyway();
   }
 
   /** Refuses answers that no system can satisfy, wherever they were given. */

@@ -30,7 +30,7 @@ final class InteractiveSession {
   /** The width and style in which messages are printed. */
   private final ReportRequest request;
 
-private boolean hasGrid;
+  private boolean hasGrid;
 
   InteractiveSession(
       Session session,
@@ -117,15 +117,19 @@ private boolean hasGrid;
       }
       terminalAnswers.offer(new DeploymentStep(session, context.interactive(), isDryRun));
       boolean hasPage = sections.isEmpty() || sections.contains(ReviewSection.CAP);
-if (hasPage) { terminalAnswers.announcePage(); }
-if (withMap) {
+      if (hasPage) {
+        terminalAnswers.announcePage();
+      }
+      if (withMap) {
         interview.confirmMap(terminalAnswers, answerOptions.isRestarted());
       }
       interview.run(terminalAnswers);
-hasGrid = terminalAnswers.hasGrid();
-if (!mayWrite(interview) && !isDryRun) { terminalAnswers.remark("Nothing is written while a store's CAP question is open. Your answers are saved; run the same command to go on."); }
-      if (hasPage
-          && mayWrite(interview)) {
+      hasGrid = terminalAnswers.hasGrid();
+      if (!mayWrite(interview) && !isDryRun) {
+        terminalAnswers.remark(
+            "Nothing is written while a store's CAP question is open. Your answers are saved; run the same command to go on.");
+      }
+      if (hasPage && mayWrite(interview)) {
 
         if (!confirmPairsAndPage(terminalAnswers, new PageEditor(session, onAnswer)) && !isDryRun) {
           terminalAnswers.remark(
@@ -150,8 +154,12 @@ if (!mayWrite(interview) && !isDryRun) { terminalAnswers.remark("Nothing is writ
     return (isShown && before.equals(session.answers().answered())) || answers.confirmPage(editor);
   }
 
-/** The page of a grid says what happens, so it need not wait for a store's CAP choice. */
-boolean writesPageAnyway() { return hasGrid && sections.equals(List.of(ReviewSection.CAP)); }
+  /** The page of a grid says what happens, so it need not wait for a store's CAP choice. */
+  boolean writesPageAnyway() {
+    return hasGrid && sections.equals(List.of(ReviewSection.CAP));
+  }
 
-private boolean mayWrite(Interview interview) { return writesPageAnyway() || !interview.isGateClosed(); }
+  private boolean mayWrite(Interview interview) {
+    return writesPageAnyway() || !interview.isGateClosed();
+  }
 }

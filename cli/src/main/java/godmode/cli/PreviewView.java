@@ -166,7 +166,7 @@ final class PreviewView implements FullScreen.View {
     for (int i = 0; i < entries.size(); i = all.get(all.size() - 1).last() + 1) {
       Entry entry = entries.get(i);
       if (i == 0 || entries.get(i - 1).section() != entry.section()) {
-        for (String text : List.of("", entry.section().title())) {
+        for (String text : heading(entry.section())) {
           all.add(new Row(i, true, new Words(entry.section(), "", text)));
         }
       }
@@ -235,5 +235,16 @@ final class PreviewView implements FullScreen.View {
       case STRUCK_BY_AGENT -> "[struck by an agent] ";
       case OUTDATED -> "[outdated correction, not on the page] ";
     };
+  }
+
+  private static List<String> heading(Section.Kind section) {
+    return List.of(
+        "",
+        section.title()
+            + switch (section) {
+              case LEAD, FIXES -> " (CHECK godmode's own claims; x strikes a false one)";
+              case OUTAGES -> " (your own 'not affected' may be left out here)";
+              default -> "";
+            });
   }
 }

@@ -41,7 +41,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
 
   private boolean hasShownKeyHelp;
 
-private boolean endsWithPage;
+  private boolean endsWithPage;
 
   /**
    * Whether the latest reply was a typed correction, whose effect the repeated question must show.
@@ -86,9 +86,11 @@ private boolean endsWithPage;
   }
 
   /** Makes the first question announce the screens that its counter leaves out. */
-void announcePage() { endsWithPage = mapEditor.isPresent(); }
+  void announcePage() {
+    endsWithPage = mapEditor.isPresent();
+  }
 
-boolean hasFullScreen() {
+  boolean hasFullScreen() {
     return prompt.marks() && FullScreen.fits(terminal);
   }
 
@@ -141,7 +143,12 @@ boolean hasFullScreen() {
               + QuestionText.plain(instructions, request)
               + QuestionText.plain(
                   "? details, < back, q finish now, Ctrl-D skip, Ctrl-C quit", request));
-if (endsWithPage) { print(QuestionText.plain("After these questions come the facts kept twice, and a preview of the page.", request)); }
+      if (endsWithPage) {
+        print(
+            QuestionText.plain(
+                "After these questions come the facts kept twice, and a preview of the page.",
+                request));
+      }
     }
     boolean hasGrid = hasGrid();
     Question shown =
@@ -153,7 +160,15 @@ if (endsWithPage) { print(QuestionText.plain("After these questions come the fac
     // The options are ready-made answers to all fields of the question at once.
     if (!question.consequences().options().isEmpty()) {
       SingleChoiceScreen screen =
-          new SingleChoiceScreen(hasGrid ? FunctionQuestions.withApplicableOptions(question, mapEditor.orElseThrow().review()) : question, progress, prompt, request, this::print);
+          new SingleChoiceScreen(
+              hasGrid
+                  ? FunctionQuestions.withApplicableOptions(
+                      question, mapEditor.orElseThrow().review())
+                  : question,
+              progress,
+              prompt,
+              request,
+              this::print);
       reply = screen.reply();
       // The user may ask to finish while giving the reason for an answer, which still counts.
       isFinished = screen.isLast();
@@ -172,7 +187,8 @@ if (endsWithPage) { print(QuestionText.plain("After these questions come the fac
     return new GridScreen(screen, editor, new GridCommands(screen, editor));
   }
 
-  @Override public boolean hasGrid() {
+  @Override
+  public boolean hasGrid() {
     return hasFullScreen() && mapEditor.filter(it -> GridScreen.hasCells(it.review())).isPresent();
   }
 

@@ -140,31 +140,54 @@ class GridRunTest {
             "sets the whole row", "used by", "That is no correction.", "There is nothing to undo.");
   }
 
-@Test void a_row_is_found_by_a_part_of_its_name() throws IOException {
- assertThat(gridAfter("/ob\r")).contains("> jobs");
-}
+  @Test
+  void a_row_is_found_by_a_part_of_its_name() throws IOException {
+    assertThat(gridAfter("/ob\r")).contains("> jobs");
+  }
 
-@Test void a_busy_sign_replaces_the_typed_line() throws IOException {
- assertThat(type("rbuy\r" + CTRL_C).everything()).containsPattern("New name: buy\\s*Reviewing");
-}
+  @Test
+  void a_busy_sign_replaces_the_typed_line() throws IOException {
+    assertThat(type("rbuy\r" + CTRL_C).everything()).containsPattern("New name: buy\\s*Reviewing");
+  }
 
-@Test void renaming_turns_no_recorded_default_into_a_requirement() throws IOException {
- type("c" + ENTERS);
- assertThat(type("rbuy\rq").out()).contains("You stated no requirement");
- assertThat(shop.text(RECORD)).containsPattern("functions.buy.on-failure: .*from: defaulted");
-}
+  @Test
+  void renaming_turns_no_recorded_default_into_a_requirement() throws IOException {
+    type("c" + ENTERS);
+    assertThat(type("rbuy\rq").out()).contains("You stated no requirement");
+    assertThat(shop.text(RECORD)).containsPattern("functions.buy.on-failure: .*from: defaulted");
+  }
 
-@Test void finishing_writes_the_page_while_a_cap_choice_is_open() throws IOException {
- shop.with("compose.yaml", shop.text("compose.yaml").replace("  jobs:", "  copy: {image: \"redis:7\", command: redis-server --replicaof jobs 6379}\n  jobs:"));
- TypedSession session = type("wnthe basket is empty\rq");
- assertThat(session.code()).isEqualTo(3);
- assertThat(shop.text("docs/distributed/shop-cap-analysis.md")).contains("the basket is empty");
- assertThat(type(CTRL_C).everything()).doesNotContain("Resuming");
-}
+  @Test
+  void finishing_writes_the_page_while_a_cap_choice_is_open() throws IOException {
+    shop.with(
+        "compose.yaml",
+        shop.text("compose.yaml")
+            .replace(
+                "  jobs:",
+                "  copy: {image: \"redis:7\", command: redis-server --replicaof jobs 6379}\n  jobs:"));
+    TypedSession session = type("wnthe basket is empty\rq");
+    assertThat(session.code()).isEqualTo(3);
+    assertThat(shop.text("docs/distributed/shop-cap-analysis.md")).contains("the basket is empty");
+    assertThat(type(CTRL_C).everything()).doesNotContain("Resuming");
+  }
 
-@Test void the_whole_first_part_of_a_name_is_not_ambiguous() throws IOException {
- shop.with("compose.yaml", shop.text("compose.yaml").replace("  jobs:", "  user_files-table: {image: \"postgres:17\"}\n  old_user_files-table: {image: \"postgres:17\"}\n  jobs:"));
- type(":needs user_files\rq");
- assertThat(shop.text(RECORD)).contains("stops: [user_files-table]");
-}
+  @Test
+  void the_whole_first_part_of_a_name_is_not_ambiguous() throws IOException {
+    shop.with(
+        "compose.yaml",
+        shop.text("compose.yaml")
+            .replace(
+                "  jobs:",
+                "  user_files-table: {image: \"postgres:17\"}\n  old_user_files-table: {image: \"postgres:17\"}\n  jobs:"));
+    type(":needs user_files\rq");
+    assertThat(shop.text(RECORD)).contains("stops: [user_files-table]");
+  }
+
+  @Test
+  void the_preview_skips_cells_answered_as_fine_and_asks_to_check_the_fixes() throws IOException {
+    assertThat(type("/search\rFw" + ENTERS).everything())
+        .contains("place an order: gives a wrong or empty answer", "CHECK godmode's own claims")
+        .doesNotContain("read reports: not affected");
+    assertThat(shop.text("docs/distributed/shop-cap-analysis.md")).contains("| not affected |");
+  }
 }

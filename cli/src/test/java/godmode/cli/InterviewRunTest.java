@@ -148,12 +148,13 @@ class InterviewRunTest {
   @Test
   void a_resumed_session_continues_where_it_stopped_and_can_be_restarted() throws IOException {
     Repository shop = shop("shop");
-    TypedSession stopped = typing(enters(5) + CTRL_C, shop);
-    assertThat(stopped.everything()).contains("[4 of about ").doesNotContain("[5 of about ");
+    TypedSession stopped = typing(enters(4) + CTRL_C, shop);
+    assertThat(stopped.everything()).contains("[3 of about ");
     assertThat(shop.text(KEPT)).contains("partition: refuse");
 
     assertThat(typing(CTRL_C, shop).everything())
-        .contains("[4 of about ").doesNotContain("[1 of about ");
+        .contains("[3 of about ")
+        .doesNotContain("[1 of about ");
     assertThat(typing(ENTER + CTRL_C, shop, "--restart").everything()).contains("[1 of about ");
   }
 

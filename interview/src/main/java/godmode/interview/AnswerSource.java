@@ -40,8 +40,13 @@ public interface AnswerSource {
   /** Shows what these functions need, for correction, because no question of their own will. */
   default void confirmNeeds(List<String> functions) {}
 
-/** Whether the person says in the grid what each outage does, so that no question may ask it again. */
-default boolean hasGrid() { return false; }
+  /**
+   * Whether the person says in the grid what each outage does, so that no question may ask it
+   * again.
+   */
+  default boolean hasGrid() {
+    return false;
+  }
 
   /** Says which needs of the last answer the files do not meet. */
   default void gaps(List<Requirement> unmet) {}

@@ -1,8 +1,8 @@
 package godmode.interview;
 
-import godmode.core.analysis.function.UserFunctions;
 import godmode.core.analysis.function.FunctionBehavior;
 import godmode.core.analysis.function.UserFunction;
+import godmode.core.analysis.function.UserFunctions;
 import godmode.core.assembly.design.BusinessOperation;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.DeclaredFunction;
@@ -40,7 +40,7 @@ public final class FunctionQuestions {
   /** How many of the function's routes and listeners are named. */
   private static final int COVERS_SHOWN = 6;
 
-private static final String AVAILABLE = "available";
+  private static final String AVAILABLE = "available";
 
   private final QuestionContext context;
   private final FunctionBehavior behavior;
@@ -125,15 +125,26 @@ private static final String AVAILABLE = "available";
         .orElse(question);
   }
 
-  /** Leaves out the options about lost or repeated work if the function only reads. That changes the numbers of the options, so it does not suit piped answers. */
-public static Question withApplicableOptions(Question question, Review review) {
- if (UserFunctions.of(review.shownDesign()).stream().noneMatch(it -> it.isReadOnly() && functionOf(question).equals(Optional.of(it.name())))) { return question; }
- AnswerConsequences all = question.consequences();
- List<Option> options = all.options().stream().filter(it -> List.of(AnswerConsequences.KEEP, AVAILABLE).contains(it.name())).toList();
- return question.with(new AnswerConsequences(all.today(), options, Math.max(0, options.indexOf(all.options().get(all.proposed())))));
-}
+  /**
+   * Leaves out the options about lost or repeated work if the function only reads. That changes the
+   * numbers of the options, so it does not suit piped answers.
+   */
+  public static Question withApplicableOptions(Question question, Review review) {
+    if (UserFunctions.of(review.shownDesign()).stream()
+        .noneMatch(it -> it.isReadOnly() && functionOf(question).equals(Optional.of(it.name())))) {
+      return question;
+    }
+    AnswerConsequences all = question.consequences();
+    List<Option> options =
+        all.options().stream()
+            .filter(it -> List.of(AnswerConsequences.KEEP, AVAILABLE).contains(it.name()))
+            .toList();
+    return question.with(
+        new AnswerConsequences(
+            all.today(), options, Math.max(0, options.indexOf(all.options().get(all.proposed())))));
+  }
 
-private Question question() {
+  private Question question() {
     List<String> sentences = new ArrayList<>(NeedSentences.of(behavior, context.design()));
     BehaviorSentences.of(behavior).forEach(it -> sentences.add(it.cited()));
     return context

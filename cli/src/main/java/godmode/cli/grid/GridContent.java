@@ -1,6 +1,5 @@
 package godmode.cli.grid;
 
-import java.util.ArrayList;
 import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.role.StoreRole;
@@ -9,6 +8,7 @@ import godmode.core.facts.fact.RuleSubject;
 import godmode.core.judgment.requirement.ReviewedStore;
 import godmode.templates.text.StoreOverviewText;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -56,23 +56,40 @@ record GridContent(String deployment, List<Column> columns, List<Row> rows) {
   }
 
   /** Answers change what is important, but neither rows nor columns may move under the cursor. */
-GridContent inOrderOf(GridContent earlier) {
- List<Integer> columnOrder = order(earlier.functions(), functions());
- return new GridContent(deployment, columnOrder.stream().map(columns::get).toList(),
-  order(earlier.components(), components()).stream().map(rows::get).map(it -> new Row(it.component(), it.role(), columnOrder.stream().map(it.cells()::get).toList())).toList());
-}
+  GridContent inOrderOf(GridContent earlier) {
+    List<Integer> columnOrder = order(earlier.functions(), functions());
+    return new GridContent(
+        deployment,
+        columnOrder.stream().map(columns::get).toList(),
+        order(earlier.components(), components()).stream()
+            .map(rows::get)
+            .map(
+                it ->
+                    new Row(
+                        it.component(),
+                        it.role(),
+                        columnOrder.stream().map(it.cells()::get).toList()))
+            .toList());
+  }
 
-/** The indexes of the names in their earlier order. A new name takes the place of one that is gone, as after renaming, or else comes last. */
-private static List<Integer> order(List<String> before, List<String> after) {
- Deque<String> added = new ArrayDeque<>(after);
- added.removeAll(before);
- List<String> names = new ArrayList<>();
- for (String name : before) {
-  if (after.contains(name)) { names.add(name); } else if (!added.isEmpty()) { names.add(added.pop()); }
- }
- names.addAll(added);
- return names.stream().map(after::indexOf).toList();
-}
+  /**
+   * The indexes of the names in their earlier order. A new name takes the place of one that is
+   * gone, as after renaming, or else comes last.
+   */
+  private static List<Integer> order(List<String> before, List<String> after) {
+    Deque<String> added = new ArrayDeque<>(after);
+    added.removeAll(before);
+    List<String> names = new ArrayList<>();
+    for (String name : before) {
+      if (after.contains(name)) {
+        names.add(name);
+      } else if (!added.isEmpty()) {
+        names.add(added.pop());
+      }
+    }
+    names.addAll(added);
+    return names.stream().map(after::indexOf).toList();
+  }
 
   long openCount() {
     return rows.stream().flatMap(it -> it.cells().stream()).filter(Cell::isOpen).count();

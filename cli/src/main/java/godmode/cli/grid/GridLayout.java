@@ -74,8 +74,6 @@ final class GridLayout {
             .toList();
   }
 
-  
-
   static int pageRows(int height) {
     return Math.max(1, height - FRAME_LINES - HEADING_LINES - DETAIL_LINES);
   }
@@ -138,10 +136,7 @@ final class GridLayout {
     boolean isSelected = index == state.row();
     // The name matters more than the role, which gives way unless both fit.
     String role =
-        role(row).length() + ScreenText.width(row.component())
-                <= nameWidth - 3
-            ? role(row)
-            : "";
+        role(row).length() + ScreenText.width(row.component()) <= nameWidth - 3 ? role(row) : "";
     String name =
         ScreenText.fitName(row.component(), nameWidth - 3 - role.length()).stripTrailing() + role;
     return tableLine(
@@ -190,7 +185,7 @@ final class GridLayout {
             .map(it -> it.key() + " " + it.label())
             .collect(Collectors.joining("  ")),
         "Shift: whole row  y/c confirm cell/column  Tab next open  n note  / find row",
-"Functions: r rename  a add  m merge  x drop",
+        "Functions: r rename  a add  m merge  x drop",
         "? all keys  u undo  Enter continues: it keeps the function names, but no guess");
   }
 }

@@ -1,10 +1,10 @@
 package godmode.cli.grid;
 
-import godmode.core.analysis.function.UserFunction;
 import godmode.cli.screen.FullScreen;
 import godmode.cli.screen.Key;
 import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.Grid;
+import godmode.core.analysis.function.UserFunction;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.review.Review;
@@ -50,7 +50,9 @@ public final class GridScreen {
             GridContent.of(editor.grid().design(), editor::isAddedService),
             0,
             0,
-            (editor.functions().functions().stream().allMatch(UserFunction::isConfirmed) ? "What happens to each function while a component is down?" : "First make the columns the three to five main things that users do: r renames, a adds, m merges and x drops. Then say what each outage does to them.")
+            (editor.functions().functions().stream().allMatch(UserFunction::isConfirmed)
+                    ? "What happens to each function while a component is down?"
+                    : "First make the columns the three to five main things that users do: r renames, a adds, m merges and x drops. Then say what each outage does to them.")
                 + (isAllRead ? "" : " (i lists unread input)"));
   }
 
@@ -126,7 +128,9 @@ public final class GridScreen {
       case 'x' -> edit(structure::remove);
       case 'k' -> edit(structure::setRole);
       case 'u' -> undo();
-case '/' -> Picker.one(screen, "Go to which row?", state.content().components(), it -> it).ifPresent(this::at);
+      case '/' ->
+          Picker.one(screen, "Go to which row?", state.content().components(), it -> it)
+              .ifPresent(this::at);
       case 'i' -> GridHelp.show(screen, information());
       case '?' -> GridHelp.show(screen, GridHelp.keys());
       case '<' -> state = state.saying("This is the first screen.");

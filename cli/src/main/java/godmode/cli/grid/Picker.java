@@ -39,7 +39,8 @@ record Picker(
       }
       List<String> chosen = picker.marked.isEmpty() ? picker.selected() : picker.marked;
       if (key.equals(Key.Control.ENTER) && !chosen.isEmpty()) {
-        screen.showBusy();return chosen;
+        screen.showBusy();
+        return chosen;
       }
       picker = picker.press(key, screen.size().getRows() / 2);
     }

@@ -1,12 +1,12 @@
 package godmode.cli.grid;
 
-import java.util.Comparator;
 import godmode.cli.screen.FullScreen;
 import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.function.UserFunction;
 import godmode.core.facts.vocabulary.DeclaredStoreRole;
 import godmode.engine.interview.FunctionEditor;
 import godmode.engine.interview.TopologyCorrectionEditor;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,8 @@ record StructureEdits(
     UserFunction merged = function();
     List<UserFunction> others =
         editor.functions().functions().stream()
-            .filter(it -> !it.name().equals(merged.name())).sorted(Comparator.comparingInt(it -> state.content().functions().indexOf(it.name())))
+            .filter(it -> !it.name().equals(merged.name()))
+            .sorted(Comparator.comparingInt(it -> state.content().functions().indexOf(it.name())))
             .toList();
     if (others.isEmpty()) {
       return Optional.of("There is no other function.");
@@ -145,6 +146,9 @@ record StructureEdits(
   }
 
   private UserFunction function() {
-    return editor.grid().grid().functions().stream().filter(it -> it.name().equals(state.cell().function())).findFirst().orElseThrow();
+    return editor.grid().grid().functions().stream()
+        .filter(it -> it.name().equals(state.cell().function()))
+        .findFirst()
+        .orElseThrow();
   }
 }

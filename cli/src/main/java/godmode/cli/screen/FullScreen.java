@@ -52,14 +52,19 @@ public final class FullScreen implements AutoCloseable {
     return size.getColumns() > 0 && size.getRows() > 0 ? size : DEFAULT_SIZE;
   }
 
-public void show(View view) { paint(() -> draw(view, size())); }
+  public void show(View view) {
+    paint(() -> draw(view, size()));
+  }
 
-/** Replaces the last row until the next view is drawn, because an edit takes seconds in a large system. */
-public synchronized void showBusy() {
- Size size = size();
- drawRow(size.getRows() - 1, "Reviewing...", size);
- terminal.flush();
-}
+  /**
+   * Replaces the last row until the next view is drawn, because an edit takes seconds in a large
+   * system.
+   */
+  public synchronized void showBusy() {
+    Size size = size();
+    drawRow(size.getRows() - 1, "Reviewing...", size);
+    terminal.flush();
+  }
 
   /** Shows the view, and waits for a key. */
   public Key read(View view) {
@@ -75,7 +80,8 @@ public synchronized void showBusy() {
       paint(() -> drawWithLine(view, label, shown));
       Key key = nextKey();
       if (key.equals(Key.Control.ENTER)) {
-        showBusy();return Optional.of(line.text().strip());
+        showBusy();
+        return Optional.of(line.text().strip());
       }
       if (key.equals(Key.Control.ESCAPE) || key.equals(Key.Control.LEAVE)) {
         return Optional.empty();

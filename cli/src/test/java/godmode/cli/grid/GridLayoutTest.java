@@ -115,12 +115,24 @@ class GridLayoutTest {
         .doesNotHaveDuplicates();
   }
 
-@Test void columns_keep_their_places_and_cells_when_they_are_reordered_and_renamed() {
- GridState shown = new GridState(withColumns("buy", "find", "pay"), 0, 1, "").showing(withColumns("pay", "buy", "search"));
- assertThat(shown).isEqualTo(new GridState(withColumns("buy", "search", "pay"), 0, 1, ""));
-}
+  @Test
+  void columns_keep_their_places_and_cells_when_they_are_reordered_and_renamed() {
+    GridState shown =
+        new GridState(withColumns("buy", "find", "pay"), 0, 1, "")
+            .showing(withColumns("pay", "buy", "search"));
+    assertThat(shown).isEqualTo(new GridState(withColumns("buy", "search", "pay"), 0, 1, ""));
+  }
 
-private static GridContent withColumns(String... names) {
- return new GridContent("production", Stream.of(names).map(it -> new GridContent.Column(it, List.of())).toList(), List.of(new GridContent.Row("db", "", Stream.of(names).map(it -> cell(it, Certainty.TRACED, Cell.Author.FILES)).toList())));
-}
+  private static GridContent withColumns(String... names) {
+    return new GridContent(
+        "production",
+        Stream.of(names).map(it -> new GridContent.Column(it, List.of())).toList(),
+        List.of(
+            new GridContent.Row(
+                "db",
+                "",
+                Stream.of(names)
+                    .map(it -> cell(it, Certainty.TRACED, Cell.Author.FILES))
+                    .toList())));
+  }
 }

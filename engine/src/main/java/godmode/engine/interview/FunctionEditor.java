@@ -268,8 +268,12 @@ public final class FunctionEditor {
                 String newPath = pathPrefix(entry.name()) + path.substring(formerPrefix.length());
                 values.put(newPath, text);
                 Optional.ofNullable(answers.notes().get(path))
-// Without its note, a default of an earlier session would become a requirement.
-.or(() -> Optional.of(path).filter(answers.declared().keys("decided")::contains).map(it -> SessionDraft.recordedNote(answers.declared(), it)))
+                    // Without its note, a default of an earlier session would become a requirement.
+                    .or(
+                        () ->
+                            Optional.of(path)
+                                .filter(answers.declared().keys("decided")::contains)
+                                .map(it -> SessionDraft.recordedNote(answers.declared(), it)))
                     .ifPresent(note -> notes.put(newPath, note));
               }
             });

@@ -249,8 +249,10 @@ public final class Interview {
 
   /** Asks until nothing is open, the person has had enough, or the rounds are spent. */
   public void run(AnswerSource answers) {
-    if (answers.hasGrid()) { agenda.skip(QuestionTopic.UNKNOWN_EDGE); }
-boolean shouldContinue = true;
+    if (answers.hasGrid()) {
+      agenda.skip(QuestionTopic.UNKNOWN_EDGE);
+    }
+    boolean shouldContinue = true;
     while (shouldContinue && rounds < roundsMax) {
       Optional<Question> next = agenda.next();
       // Before the final screen, the person confirms the needs of the functions that got no

@@ -69,7 +69,7 @@ final class InterviewAgenda {
   private final Deque<Question> answeredQuestions = new ArrayDeque<>();
 
   private final Set<String> skippedIds = new LinkedHashSet<>();
-private final Set<QuestionTopic> skippedTopics = EnumSet.noneOf(QuestionTopic.class);
+  private final Set<QuestionTopic> skippedTopics = EnumSet.noneOf(QuestionTopic.class);
 
   /** The answers that must be given again. */
   private final Set<String> reopenedPaths = new LinkedHashSet<>();
@@ -138,7 +138,8 @@ private final Set<QuestionTopic> skippedTopics = EnumSet.noneOf(QuestionTopic.cl
   /** The questions that are still to be put, in their order. */
   List<Question> questions() {
     return Questionnaire.open(session.review(), reopenedPaths::contains).stream()
-        .filter(question -> !skippedTopics.contains(question.topic())).filter(this::isAsked)
+        .filter(question -> !skippedTopics.contains(question.topic()))
+        .filter(this::isAsked)
         .filter(question -> !skippedIds.contains(question.id()) && !isDone(question))
         .toList();
   }
@@ -420,5 +421,7 @@ private final Set<QuestionTopic> skippedTopics = EnumSet.noneOf(QuestionTopic.cl
     return reopenedPaths.isEmpty();
   }
 
-void skip(QuestionTopic topic) { skippedTopics.add(topic); }
+  void skip(QuestionTopic topic) {
+    skippedTopics.add(topic);
+  }
 }

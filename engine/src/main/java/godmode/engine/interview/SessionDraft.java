@@ -182,12 +182,16 @@ public final class SessionDraft implements AutoCloseable {
   }
 
   /** How the answer at a path came about, according to a record or a draft. */
-static Note recordedNote(DeclaredValues values, String path) {
- String prefix = "decided." + DesignRecordKey.key(path) + ".";
- return new Note(values.text(prefix + "from").orElse("answered"), values.text(prefix + "evidence").orElse(""), values.text(prefix + "instead-of").orElse(""), values.text(prefix + "because").orElse(""));
-}
+  static Note recordedNote(DeclaredValues values, String path) {
+    String prefix = "decided." + DesignRecordKey.key(path) + ".";
+    return new Note(
+        values.text(prefix + "from").orElse("answered"),
+        values.text(prefix + "evidence").orElse(""),
+        values.text(prefix + "instead-of").orElse(""),
+        values.text(prefix + "because").orElse(""));
+  }
 
-private Optional<DeclaredValues> readDraft() throws IOException {
+  private Optional<DeclaredValues> readDraft() throws IOException {
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }

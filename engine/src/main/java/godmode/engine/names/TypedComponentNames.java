@@ -44,7 +44,8 @@ public final class TypedComponentNames {
         .filter(text::equalsIgnoreCase)
         .findFirst()
         .map(List::of)
-        .orElseGet(() -> preferFirstPart(preferServiceNamed(matchingIds, lowerCaseText), lowerCaseText));
+        .orElseGet(
+            () -> preferFirstPart(preferServiceNamed(matchingIds, lowerCaseText), lowerCaseText));
   }
 
   /**
@@ -62,13 +63,21 @@ public final class TypedComponentNames {
     return serviceIds.size() == 1 ? serviceIds : ids;
   }
 
-  /** A resource in a module is called {@code module-resource}, so the module's exact name selects it, and not those of modules with longer names. */
-private static List<String> preferFirstPart(List<String> ids, String name) {
- List<String> named = ids.stream().filter(it -> List.of(it.toLowerCase(Locale.ROOT).split("-", -1)).contains(name)).toList();
- return named.size() == 1 && named.get(0).toLowerCase(Locale.ROOT).startsWith(name + "-") ? named : ids;
-}
+  /**
+   * A resource in a module is called {@code module-resource}, so the module's exact name selects
+   * it, and not those of modules with longer names.
+   */
+  private static List<String> preferFirstPart(List<String> ids, String name) {
+    List<String> named =
+        ids.stream()
+            .filter(it -> List.of(it.toLowerCase(Locale.ROOT).split("-", -1)).contains(name))
+            .toList();
+    return named.size() == 1 && named.get(0).toLowerCase(Locale.ROOT).startsWith(name + "-")
+        ? named
+        : ids;
+  }
 
-private List<String> storesOf(String product) {
+  private List<String> storesOf(String product) {
     Optional<String> id = StoreProductNames.find(product).map(Technology::id);
     return design.clusters().stream()
         .filter(store -> id.isPresent() && store.technology().map(Technology::id).equals(id))

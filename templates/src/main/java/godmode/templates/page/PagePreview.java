@@ -1,5 +1,6 @@
 package godmode.templates.page;
 
+import godmode.core.analysis.function.Cell;
 import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.review.Review;
@@ -101,19 +102,21 @@ public record PagePreview(List<Entry> entries) {
         section.kind(),
         id.toString(),
         edits.isStruck(id) ? struck : State.SHOWN,
-        line.cells().size() == 1 ? line.plain() : row(section.heads(), line.cells()),
+        line.cells().size() == 1 ? line.plain() : row(section.heads(), line),
         id.kind() == LineId.Kind.OWN_RISK ? Optional.of(line) : edits.original(id.toString()));
   }
 
   /** No table fits a terminal, so each cell gets a line with its head. Equal cells share one. */
-  private static String row(List<String> heads, List<Text> cells) {
+  private static String row(List<String> heads, Line line) {
+    List<Text> cells = line.cells();
     return heads.get(0)
         + ": "
         + cells.get(0).plain()
         + Grouping.by(
                 IntStream.range(1, cells.size())
                     .boxed()
-                    .filter(it -> !cells.get(it).plain().isEmpty()),
+                    .filter(it -> !cells.get(it).plain().isEmpty())
+                    .filter(it -> !isAnsweredAsFine(line, heads.get(it))),
                 it -> cells.get(it).plain())
             .map(
                 columns ->
@@ -122,5 +125,19 @@ public record PagePreview(List<Entry> entries) {
                         + ": "
                         + cells.get(columns.get(0)).plain())
             .collect(Collectors.joining());
+  }
+
+  /** Whether a cell only repeats a person's "not affected", which they need not read again. */
+  private static boolean isAnsweredAsFine(Line line, String function) {
+    return line instanceof Statement statement
+        && statement.conclusions().stream()
+            .anyMatch(
+                it ->
+                    it instanceof Cell cell
+                        && cell.function().equals(function)
+                        && cell.author() == Cell.Author.PERSON
+                        && !cell.isAffected()
+                        && cell.note().isEmpty()
+                        && cell.disagreesWith().isEmpty());
   }
 }

@@ -27,7 +27,10 @@ public final class AnswerOptionsText {
     for (AnswerConsequences.Option option : options) {
       WrappingTextBuilder text = item(items.size() + 1, option.name(), option.label(), request);
       // The number and its space take two columns.
-      items.add(text.paragraph(INDENT + 2 + NAME_WIDTH, terms(option, options)).toString().stripTrailing());
+      items.add(
+          text.paragraph(INDENT + 2 + NAME_WIDTH, terms(option, options))
+              .toString()
+              .stripTrailing());
     }
     items.add(
         item(items.size() + 1, "other", "set each value yourself", request)
@@ -37,13 +40,17 @@ public final class AnswerOptionsText {
   }
 
   /** Options with the same values differ in which of them are required, so that is said instead. */
-private static String terms(AnswerConsequences.Option option, List<AnswerConsequences.Option> options) {
- return options.stream().filter(it -> it.values().equals(option.values())).findFirst()
-  .filter(it -> it.terms().equals(option.terms()) && !option.noted().containsAll(it.noted()))
-  .map(it -> "like '" + it.name() + "', but makes this a requirement").orElse(option.terms());
-}
+  private static String terms(
+      AnswerConsequences.Option option, List<AnswerConsequences.Option> options) {
+    return options.stream()
+        .filter(it -> it.values().equals(option.values()))
+        .findFirst()
+        .filter(it -> it.terms().equals(option.terms()) && !option.noted().containsAll(it.noted()))
+        .map(it -> "like '" + it.name() + "', but makes this a requirement")
+        .orElse(option.terms());
+  }
 
-private static WrappingTextBuilder item(
+  private static WrappingTextBuilder item(
       int number, String name, String label, ReportRequest request) {
     return WrappingTextBuilder.of(request)
         .item(" ".repeat(INDENT) + number + " " + name, INDENT + 2 + NAME_WIDTH, label);
