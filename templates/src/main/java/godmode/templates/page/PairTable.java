@@ -149,7 +149,10 @@ final class PairTable {
   }
 
   private Sentence sentence(Pair pair, PairAnswer<?> answer) {
-    return context.sentence(answer.evidence(), pair.copies().first()).marking(context.components());
+    // The original may be a store that the files do not show.
+    Pair.Copies copies = pair.copies();
+    String defined = context.definition(copies.first()).isEmpty() ? copies.last() : copies.first();
+    return context.sentence(answer.evidence(), defined).marking(context.components());
   }
 
   private static LineId id(Pair pair) {
