@@ -26,7 +26,8 @@ class SpringFunctionsTest {
           build: orders
           ports: ["80:8080"]
           environment: {STOCK_URL: "http://stock:8080", SPRING_PROFILES_ACTIVE: docker}
-        stock: {build: stock, depends_on: [notes]}
+        stock: {build: stock}
+        wiki: {image: "acme/wiki:1", depends_on: [notes]}
         notes: {image: "mongo:8"}
         drafts: {image: "mongo:8"}
         db: {image: "postgres:17", volumes: ["db:/var/lib/postgresql/data"]}
@@ -117,7 +118,7 @@ class SpringFunctionsTest {
       throws IOException {
     FunctionBehavior order = FunctionBehavior.allOf(review(body, "", "").shownDesign()).get(0);
 
-    assertThat(order.isUnknown("drafts")).isEqualTo(isUnknown);
+    assertThat(order.isUnknown("notes")).isEqualTo(isUnknown);
     assertThat(order.isUnknown("db")).isFalse();
   }
 
