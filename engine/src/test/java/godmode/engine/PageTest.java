@@ -175,7 +175,7 @@ class PageTest {
                 "data.records.backup",
                 "nightly dump",
                 "functions.borrow.without.unaffected",
-                "mailer"))
+                "mailer", "functions.borrow.may-lose", "false", "map.queue.storage", "container"))
         .contains("A message can be lost")
         .doesNotContain("\"borrow\" can lose work");
   }
