@@ -175,7 +175,11 @@ class PageTest {
                 "data.records.backup",
                 "nightly dump",
                 "functions.borrow.without.unaffected",
-                "mailer", "functions.borrow.may-lose", "false", "map.queue.storage", "container"))
+                "mailer",
+                "functions.borrow.may-lose",
+                "false",
+                "map.queue.storage",
+                "container"))
         .contains("A message can be lost")
         .doesNotContain("\"borrow\" can lose work");
   }

@@ -110,10 +110,14 @@ final class BehaviorAnalysis {
         Stream.concat(
                 erasures.stream()
                     .map(it -> new FunctionBehavior.StoreLoss(it.service(), it.outcome())),
-                writtenStores.stream().filter(it -> !servesOnlyOthers(it.component())).flatMap(it -> loss(it).stream()))
+                writtenStores.stream()
+                    .filter(it -> !servesOnlyOthers(it.component()))
+                    .flatMap(it -> loss(it).stream()))
             .filter(it -> !it.isDismissedIn(design))
             .toList(),
-        WeakStore.among(design, function, needs).stream().filter(it -> !servesOnlyOthers(it.store())).toList(),
+        WeakStore.among(design, function, needs).stream()
+            .filter(it -> !servesOnlyOthers(it.store()))
+            .toList(),
         erasures.isEmpty() && isDurable(writtenStores, deliveries));
   }
 
@@ -128,14 +132,22 @@ final class BehaviorAnalysis {
         .toList();
   }
 
-  /** Whether this is a broker whose messages all go to consumers that the function does not need. */
-private boolean servesOnlyOthers(String store) {
- if (design.cluster(store).filter(it -> it.type() == ComponentType.BROKER).isEmpty()) { return false; }
- List<String> consumers = queued.carrying(row.steps()).stream().filter(it -> QueuedWork.isBroker(it.path(), store)).map(it -> it.path().consumer()).toList();
- return !consumers.isEmpty() && consumers.stream().allMatch(function.answers()::denies);
-}
+  /**
+   * Whether this is a broker whose messages all go to consumers that the function does not need.
+   */
+  private boolean servesOnlyOthers(String store) {
+    if (design.cluster(store).filter(it -> it.type() == ComponentType.BROKER).isEmpty()) {
+      return false;
+    }
+    List<String> consumers =
+        queued.carrying(row.steps()).stream()
+            .filter(it -> QueuedWork.isBroker(it.path(), store))
+            .map(it -> it.path().consumer())
+            .toList();
+    return !consumers.isEmpty() && consumers.stream().allMatch(function.answers()::denies);
+  }
 
-private boolean isDurable(List<StoreAnalysis> writtenStores, List<Delivery> deliveries) {
+  private boolean isDurable(List<StoreAnalysis> writtenStores, List<Delivery> deliveries) {
     return !(writtenStores.isEmpty() && deliveries.isEmpty())
         && writtenStores.stream().allMatch(it -> keepsItsData(it) && isUseKnown(it, deliveries))
         && storesOfWork(design.clusters().stream().map(Cluster::id).filter(it -> !row.settles(it)))

@@ -161,9 +161,9 @@ final class WorkCheck {
         isCertain,
         describeMessage(delivery)
             + (isSentBeforeCommit
-                ? " is sent before "
+                ? " and the write of "
                     + cause.component()
-                    + " has stored its data, so its consumer may not find that data."
+                    + " are not atomic, so one can take effect without the other."
                 : (isCertain ? " can be" : " may be") + " lost if " + cause.when() + "."),
         Fix.needsDecision(cause.change() + "."),
         cause.evidence());
