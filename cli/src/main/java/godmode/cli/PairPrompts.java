@@ -18,6 +18,8 @@ import java.util.function.Function;
 
 /** Shows each fact that is kept twice, and asks whether its behavior is wanted. */
 final class PairPrompts {
+  private static final String FACT_QUESTION = "What is kept twice, such as 'an order'?";
+
   private final PairEditor editor;
   private final CorrectionDialog dialog;
 
@@ -40,7 +42,15 @@ final class PairPrompts {
    * Asks about the undecided pairs and for further ones, and returns whether the interview goes on.
    */
   boolean askAll() {
-    return ask(PairQuestions.undecided(editor.design()), /* offersToAdd= */ true);
+    List<List<Pair>> groups = PairQuestions.undecided(editor.design());
+    if (groups.size() > 1) {
+      dialog.out().accept("\n");
+      dialog.say(
+          "Next are "
+              + groups.size()
+              + " optional questions about facts that are kept twice, the most harmful first. Ctrl-D skips the rest.");
+    }
+    return ask(groups, /* offersToAdd= */ true);
   }
 
   /**
@@ -115,7 +125,9 @@ final class PairPrompts {
     for (int i = 0; i < today.size(); i++) {
       item(Integer.toString(i + 1), today.get(i));
     }
-    PairWords.note(pair).ifPresent(it -> item("t", "Note: " + it));
+    PairWords.note(pair)
+        .filter(unused -> pair.isAgentText(Field.NOTE))
+        .ifPresent(it -> item("t", "An agent's note: " + it));
     dialog.say("Is that what you want? Enter leaves it as it is.");
     boolean hasGuess = !pair.answers().stream().allMatch(Conclusion::isEstablished);
     String confirmation = hasGuess ? " (confirms the guesses)" : "";
@@ -171,12 +183,12 @@ final class PairPrompts {
     Pair pair = alike.get(0);
     boolean canDisagree = pair.canDisagree().value();
     return switch (typed.toLowerCase(Locale.ROOT)) {
-      case "y", "yes" -> then(editor.confirm(alike, canDisagree), Move.NEXT);
+      case "y", "yes" -> decided(alike, editor.confirm(alike, canDisagree));
       case "n", "no" ->
           canDisagree
-              ? then(editor.confirm(alike, /* mayDisagree= */ false), Move.NEXT)
+              ? decided(alike, editor.confirm(alike, /* mayDisagree= */ false))
               : say("Reverse the answer that is wrong, or say in a note what you want instead.");
-      case "m" -> then(editor.set(alike, Field.MAY_DISAGREE, "false"), Move.NEXT);
+      case "m" -> decided(alike, editor.set(alike, Field.MAY_DISAGREE, "false"));
       case "x" -> then(editor.set(alike, Field.REJECTED, "true"), Move.NEXT);
       case "1" -> reverseCutOff(alike);
       case "2" ->
@@ -191,7 +203,7 @@ final class PairPrompts {
               Move.STAY);
       case "3" ->
           then(editor.set(alike, Field.CAN_DISAGREE, Boolean.toString(!canDisagree)), Move.STAY);
-      case "f" -> askText(alike, Field.FACT, "What is kept twice, such as 'an order'?");
+      case "f" -> askText(alike, Field.FACT, FACT_QUESTION);
       case "t" -> askText(alike, Field.NOTE, "What happens, in your own words?");
       case "s" -> Move.SPLIT;
       default -> say("'" + typed + "' is none of the keys, so nothing was changed.");
@@ -212,6 +224,30 @@ final class PairPrompts {
                 .filter(it -> it.matches("(?i)y|yes"))
                 .isPresent();
     return isMeant ? then(editor.setCutOff(alike, reversed), Move.STAY) : Move.STAY;
+  }
+
+  /** Follows a decision with the words that only a person has. */
+  private Move decided(List<Pair> alike, Optional<String> problem) {
+    if (problem.isPresent()) {
+      return say(problem.get());
+    }
+    Pair pair = current(alike).get(0);
+    Move move =
+        pair.fact().isEmpty() && pair.copies().kind() != Pair.Kind.REPLICAS
+            ? offer(alike, Field.FACT, FACT_QUESTION)
+            : Move.NEXT;
+    return move == Move.NEXT && pair.isUnmet()
+        ? offer(
+            alike,
+            Field.HARM,
+            "What do users notice, such as 'Checkout can lose an order'? It opens the page.")
+        : move;
+  }
+
+  private Move offer(List<Pair> alike, Field field, String question) {
+    dialog.say(question + " Enter skips this.");
+    Move move = read(typed -> then(editor.set(alike, field, typed), Move.NEXT));
+    return move == Move.BACK ? Move.STAY : move;
   }
 
   private Move askText(List<Pair> alike, Field field, String question) {

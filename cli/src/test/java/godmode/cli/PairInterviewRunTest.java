@@ -51,7 +51,7 @@ class PairInterviewRunTest {
   void enter_and_unknown_keys_record_nothing() throws IOException {
     assertThat(typing("z", "", "a b"))
         .containsSubsequence(
-            "Is one fact kept twice in db and redis?",
+            "Does redis hold a copy of data in db?",
             "Is that what you want?",
             "none of the keys",
             "Name two places");
@@ -61,22 +61,23 @@ class PairInterviewRunTest {
   @Test
   void an_unwanted_difference_fails_the_check() throws IOException {
     assertThat(shop.command("check").code()).isZero();
-    typing("3", "f", "a price", "t", "entries never expire", "n");
+    typing("3", "t", "entries never expire", "n", "a price", "Buyers see old prices");
     assertThat(shop.text(RECORD))
         .contains(
             "fact: a price",
             "normally: lags",
             "can-disagree: true",
             "note: entries never expire",
-            "may-disagree: false")
-        .doesNotContain("cut-off");
+            "harm: Buyers see old prices",
+            "may-disagree: false");
     assertThat(shop.command("check").code()).isEqualTo(1);
   }
 
   @Test
-  void reversing_what_happens_when_cut_off_changes_the_grid() throws IOException {
-    assertThat(typing("1", "y")).containsSubsequence("\"buy\" stops (C)", "\"buy\" continues (A)");
-    assertThat(shop.text(RECORD)).contains("stops: [db]", "degraded: [redis]");
+  void without_a_known_writer_the_answer_leaves_the_grid_alone() throws IOException {
+    assertThat(typing("1"))
+        .containsSubsequence("from redis: the request fails (a guess)", "accepts work (A)");
+    assertThat(shop.text(RECORD)).contains("stops: [db, redis]", "cut-off: accepts");
   }
 
   @Test

@@ -171,8 +171,8 @@ class PreviewRunTest {
 
   @Test
   void a_pair_is_added_and_corrected_through_its_own_questions() throws IOException {
-    typing("correct " + numberOf("Nothing is kept twice") + "\ndb api\ny\n\n");
-    assertThat(shop.text(PAGE)).doesNotContain("Nothing is kept twice");
+    typing("correct " + numberOf("No fact that is kept twice") + "\ndb api\ny\n\n\n");
+    assertThat(shop.text(PAGE)).doesNotContain("No fact that is kept twice");
 
     typing("correct " + numberOf("the two copies") + "\nx\n");
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.function.UserFunction;
+import godmode.core.analysis.pair.Pair;
+import godmode.core.analysis.pair.Pairs;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.fact.SourceLocation;
@@ -41,6 +43,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,6 +135,80 @@ class PagePropertiesTest {
           .allMatch(it -> it.isEstablished() && agrees(it, grid));
     }
     cells.forEach(it -> assertShown(it, grid, page));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void no_pair_contradicts_the_grid(long seed, @TempDir Path folder) throws IOException {
+    Shop shop = RandomRepository.in(folder, seed);
+    String deployment = seed % 2 == 0 ? "default" : "production";
+    Review before = shop.session("system.environment", deployment).review();
+    Random random = new Random(seed);
+    String record = randomAnswers(grid(before), random);
+    Map<String, String> answers = new TreeMap<>(Map.of("system.environment", deployment));
+    List<String> struck = new ArrayList<>();
+    shop.with("cited.txt", "a line\n");
+    for (Pair pair : Pairs.of(before.shownDesign()).all()) {
+      answers.putAll(randomPairAnswers("pairs." + pair.name() + ".", random));
+      if (random.nextInt(4) == 0) {
+        struck.add(LineId.Kind.PAIR.of(pair.name()).toString());
+      }
+    }
+    shop.with(
+        ".godmode/shop.design.yaml",
+        record
+            + struck.stream()
+                .map(it -> "'" + it + "': {struck: true}")
+                .collect(Collectors.joining(", ", "page: {lines: {", "}}\n")));
+    Review review = shop.session(Optional.empty(), answers).review();
+
+    for (Line line : Page.of(review, "").lines()) {
+      assertThat(line.markdown()).doesNotContain("<b>", "a | *");
+      assertThat(struck).doesNotContain(line.id().toString());
+      assertThat(line.conclusions()).as(line.plain()).allMatch(Conclusion::isEstablished);
+      for (Conclusion conclusion : line.conclusions()) {
+        if (conclusion instanceof Pair pair && line.cells().size() > 1) {
+          assertRow(pair, line, grid(review));
+        }
+      }
+    }
+  }
+
+  private static Map<String, String> randomPairAnswers(String path, Random random) {
+    Map<String, String> answers = new TreeMap<>();
+    for (String author : List.of(path, path + "agent.")) {
+      if (random.nextBoolean()) {
+        answers.put(author + "cut-off", random.nextBoolean() ? "accepts" : "refuses");
+        answers.put(author + "can-disagree", Boolean.toString(random.nextBoolean()));
+        answers.put(author + "note", NOTE);
+        answers.putAll(
+            author.equals(path)
+                ? Map.of(
+                    path + "may-disagree",
+                    Boolean.toString(random.nextBoolean()),
+                    path + "harm",
+                    NOTE)
+                : Map.of(author + "cites", "cited.txt:1"));
+      }
+    }
+    return answers;
+  }
+
+  private static void assertRow(Pair pair, Line row, Grid grid) {
+    String cutOff = row.cells().get(1).plain();
+    String canDisagree = row.cells().get(3).plain();
+    for (UserFunction function : grid.functions()) {
+      Cell cell = grid.cell(function.name(), pair.copies().through().orElse(pair.copies().last()));
+      if (!pair.functions().contains(function)) {
+        assertThat(cutOff).doesNotContain('"' + function.label() + '"');
+      } else if (cell.isEstablished()) {
+        assertThat(pair.cutOff().value()).isIn(Pair.CutOff.of(cell), Pair.CutOff.MIXED);
+      }
+    }
+    if (row.cells().get(4).plain().equals("required, met")
+        || (cutOff.contains("C)") && pair.copies().kind() != Pair.Kind.REPLICAS)) {
+      assertThat(canDisagree).startsWith("no");
+    }
   }
 
   private static Grid grid(Review review) {

@@ -97,10 +97,10 @@ class PairsTest {
             "functions: {checkout: {covers: [POST /orders]}}\npairs: {sync: {between: [parcels, db], fact: an order, may-disagree: false}}");
     assertThat(table(review))
         .containsExactly(
-            "an order: db and parcels, through queue | without parcels, \"checkout\" loses work (A) | parcels is written later (L) | yes: a message can be lost if shipping stops during the work (main.py:5) | no: they must agree in the end");
+            "an order: db and parcels, through queue | without queue, \"checkout\" stops | the copy is written later (L) | yes: a message can be lost if shipping stops during the work (main.py:5) | required, not met");
     assertThat(lines(review, Section.Kind.LEAD).get(0))
         .startsWith("After \"checkout\", db and parcels can disagree for good about an order");
-    assertThat(ReviewHeadline.of(review).pacelc()).isEqualTo("PA/EL");
+    assertThat(ReviewHeadline.of(review).cap()).isEqualTo("unknown");
   }
 
   @Test
@@ -133,18 +133,18 @@ class PairsTest {
     Review open = review(withRedis(INSERT), "pairs: {db and redis: {between: [db, redis]}}");
     Review rejected =
         review(withRedis(INSERT), "pairs: {db and redis: {rejected: true, may-disagree: false}}");
-    assertThat(table(open)).containsExactly("Is one fact kept twice in db and redis?");
+    assertThat(table(open)).containsExactly("Does redis hold a copy of data in db?");
     assertThat(ReviewHeadline.of(open).cap()).isEqualTo("unknown");
     assertThat(table(rejected))
         .containsExactly(
-            "Nothing is kept twice, as far as these files and the design record show.");
+            "No fact that is kept twice was found in these files and the design record.");
     assertThat(ReviewHeadline.of(rejected).cap()).isEqualTo("-");
     assertThat(Requirements.of(rejected)).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "stops, accepts, stops (C), CP",
+    "stops, accepts, stops, unknown",
     "degraded, refuses, continues (A), AP",
     "wrong-answer, refuses, gives a wrong or empty answer (A), AP"
   })
@@ -152,15 +152,23 @@ class PairsTest {
       String outcome, String contrary, String words, String cap) throws IOException {
     Review review =
         review(
-            withRedis(INSERT),
-            "functions: {buy: {covers: [web], without: {%s: [redis]}}}\npairs: {db and redis: {cut-off: %s, may-disagree: false}}"
+            withMessages(),
+            "functions: {buy: {covers: [POST /orders], without: {%s: [queue]}}}\npairs: {db and parcels: {cut-off: %s}}"
                 .formatted(outcome, contrary));
     assertThat(table(review))
-        .containsExactly(
-            "db and redis | without redis, \"buy\" "
-                + words
-                + " (another answer says otherwise) | ? | ? | they must agree in the end");
+        .singleElement()
+        .asString()
+        .contains("| without queue, \"buy\" " + words + " (another answer says otherwise) |");
     assertThat(ReviewHeadline.of(review).cap()).isEqualTo(cap);
+  }
+
+  @Test
+  void a_function_that_is_not_known_to_write_the_fact_is_not_named() throws IOException {
+    Review review =
+        review(
+            withRedis(INSERT),
+            "functions: {buy: {covers: [web], without: {stops: [redis]}}}\npairs: {db and redis: {may-disagree: false}}");
+    assertThat(table(review)).containsExactly("db and redis | ? | ? | ? | required, not verified");
     assertThat(Requirements.of(review))
         .extracting(Requirement::status)
         .containsExactly(Requirement.Status.UNKNOWN);
@@ -186,7 +194,7 @@ class PairsTest {
             INSERT + "pymongo.MongoClient()['app']['orders'].insert_one({})");
     assertThat(table(review(shop, "")))
         .containsExactly(
-            "db and docs | without docs, \"POST /orders\" stops (C) | waits for each write (C) | ? | not decided");
+            "db and docs | without docs, \"POST /orders\" stops | waits for each write (C) | ? | not decided");
   }
 
   @Test
@@ -222,13 +230,14 @@ class PairsTest {
                 "compose.yaml",
                 "services: {web: {image: 'acme/web:1'}, cache: {image: 'memcached:1'}}");
     assertThat(table(shop.session().review()))
-        .containsExactly("Is one fact kept twice in another store and cache?");
+        .containsExactly("Does cache hold a copy of data that is stored elsewhere?");
   }
 
   @Test
   void a_single_database_poses_no_choice() throws IOException {
     Review review = review(shop("PORT: 8080", "", INSERT), "");
-    assertThat(table(review)).containsExactly("Nothing is kept twice, as far as these files show.");
+    assertThat(table(review))
+        .containsExactly("No fact that is kept twice was found in these files.");
     assertThat(ReviewHeadline.of(review).cap()).isEqualTo("-");
   }
 
@@ -246,5 +255,35 @@ class PairsTest {
         .asString()
         .startsWith(
             "the members of etcd | at most one side accepts writes (C) | a write waits for a second copy (C) | no");
+  }
+
+  @Test
+  void a_persons_words_are_the_headline_and_the_cause() throws IOException {
+    Review review =
+        review(
+            withMessages(),
+            "pairs: {db and parcels: {may-disagree: false, note: nobody retries, harm: Checkout can lose an order}}");
+    assertThat(lines(review, Section.Kind.LEAD).get(0)).startsWith("Checkout can lose an order. ");
+    assertThat(table(review).get(0)).contains("| yes: nobody retries (main.py:5) |");
+  }
+
+  @Test
+  void a_store_that_a_person_calls_unused_forms_no_pair() throws IOException {
+    assertThat(
+            table(
+                review(
+                    withMessages(),
+                    "functions: {buy: {covers: [POST /orders], without: {unaffected: [db]}}}")))
+        .noneMatch(it -> it.contains("db"));
+  }
+
+  @Test
+  void the_copies_of_one_source_share_a_row_without_the_queued_work() throws IOException {
+    Shop shop = shop("AMQP_URL: 'amqp://queue'", "queue: {image: 'rabbitmq:4'}", INSERT);
+    assertThat(
+            table(review(shop, "pairs: {db and a: {through: queue}, db and b: {through: queue}}")))
+        .singleElement()
+        .asString()
+        .startsWith("db and its copies in a and b, through queue |");
   }
 }

@@ -7,7 +7,7 @@ public final class PairChoices {
   public static final List<AnswerChoice> CUT_OFF =
       List.of(
           new AnswerChoice("accepts", "work goes on with one copy (A)"),
-          new AnswerChoice("refuses", "work is refused (C)"));
+          new AnswerChoice("refuses", "the request fails"));
 
   public static final List<AnswerChoice> NORMALLY =
       List.of(

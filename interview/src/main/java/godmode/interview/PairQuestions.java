@@ -41,7 +41,14 @@ public final class PairQuestions {
    */
   public static List<String> today(Pair pair) {
     return List.of(
-        sentence("When cut off: " + PairWords.cutOff(pair), pair.cutOff()),
+        sentence(
+            "When cut off"
+                + (pair.copies().kind() == Pair.Kind.REPLICAS || !pair.cells().isEmpty()
+                    ? ""
+                    : " from " + pair.copies().through().orElse(pair.copies().last()))
+                + ": "
+                + PairWords.cutOff(pair),
+            pair.cutOff()),
         sentence("Normally: " + PairWords.normally(pair), pair.normally()),
         sentence("Can disagree for good: " + PairWords.canDisagree(pair), pair.canDisagree()));
   }
@@ -64,7 +71,7 @@ public final class PairQuestions {
             + PairWords.caveat(answer)
             + answer.evidence().stream().findFirst().map(it -> " (" + it + ")").orElse("")
             + "."
-        : text + "? (a guess)";
+        : text + " (a guess" + (answer.detail().isEmpty() ? "" : ": " + answer.detail()) + ").";
   }
 
   private static Question question(QuestionContext context, List<Pair> alike) {

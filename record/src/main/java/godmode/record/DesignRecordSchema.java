@@ -165,7 +165,7 @@ public final class DesignRecordSchema {
               row(
                   DeclaredPair.Field.CUT_OFF.pattern(),
                   new OneOf(PairChoices.CUT_OFF),
-                  "what happens while one copy is unreachable"),
+                  "what the writer does while it cannot reach the broker or, if there is none, the second copy"),
               row(
                   DeclaredPair.Field.NORMALLY.pattern(),
                   new OneOf(PairChoices.NORMALLY),
@@ -175,6 +175,10 @@ public final class DesignRecordSchema {
                   new OneOf(PairChoices.CAN_DISAGREE),
                   "whether the copies can differ for good today"),
               row(DeclaredPair.Field.NOTE.pattern(), TEXT, "what happens, in your own words"),
+              row(
+                  DeclaredPair.Field.HARM.pattern(),
+                  TEXT,
+                  "what users notice when the copies disagree"),
               row(
                   DeclaredPair.Field.MAY_DISAGREE.pattern(),
                   new OneOf(PairChoices.MAY_DISAGREE),

@@ -9,6 +9,7 @@ import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.wording.PairWords;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +19,11 @@ import java.util.stream.Stream;
 final class PairTable {
   private static final List<String> HEADS =
       List.of(
-          "the two copies", "when cut off", "normally", "can they disagree for good?", "wanted?");
+          "the two copies",
+          "when cut off",
+          "normally",
+          "can they disagree for good?",
+          "must they agree?");
 
   private static final int GUESSES_NAMED = 3;
 
@@ -39,16 +44,23 @@ final class PairTable {
                 Pairs.alike(pairs.established()).stream().map(this::row), questions()));
   }
 
-  /** The pairs that can disagree for good and must not, which open the page. */
+  /** The rows that can disagree for good and must not, which open the page. */
   Stream<Statement> lead() {
-    return pairs.all().stream()
+    return Pairs.alike(pairs.established()).stream()
+        .map(it -> it.get(0))
         .filter(Pair::isUnmet)
-        .map(
-            it ->
-                sentence(it, it.canDisagree())
-                    .bold(context.capitalized(PairWords.harm(it)))
-                    .prose(PairWords.cause(it) + " (requirement not met).")
-                    .states(id(it), it, it.canDisagree()));
+        .map(this::headline);
+  }
+
+  private Statement headline(Pair pair) {
+    String difference = context.capitalized(PairWords.harm(pair));
+    return sentence(pair, pair.canDisagree())
+        .bold(pair.harm().map(it -> Sentence.ended(context.capitalized(it))).orElse(difference))
+        .prose(
+            (pair.harm().isPresent() ? " " + difference : "")
+                + PairWords.cause(pair)
+                + " (requirement not met).")
+        .states(id(pair), pair, pair.canDisagree());
   }
 
   private Statement nothing() {
@@ -57,11 +69,11 @@ final class PairTable {
     return context
         .sentence(context.files())
         .text(
-            "Nothing is kept twice, as far as these files"
+            "No fact that is kept twice was found in these files"
                 + (pairs.all().isEmpty()
                     ? ""
                     : isOfAgent ? " and an agent's answers" : " and the design record")
-                + " show.")
+                + ".")
         .states(LineId.Kind.PAIR.of(), Quoted.FROM_FILES);
   }
 
@@ -83,21 +95,11 @@ final class PairTable {
     Pair pair = alike.get(0);
     Statement copies =
         sentence(pair, pair.exists())
-            .text(
-                pair.fact()
-                    .map(
-                        it ->
-                            it
-                                + (pair.isAgentText(DeclaredPair.Field.FACT)
-                                        && pair.exists().author() != Cell.Author.AGENT
-                                    ? " (says an agent): "
-                                    : ": "))
-                    .orElse(""))
+            .text(pair.fact().map(it -> it + ": ").orElse(""))
             .prose(
                 PairWords.copies(alike)
-                    + (isAllOfAgent(pair)
-                        ? " (an agent gave this row)"
-                        : PairWords.caveat(pair.exists())))
+                    + PairWords.dissent(pair.exists())
+                    + (hasAnswerOfAgent(pair) ? " (with an agent's answers)" : ""))
             .states(id(pair), pair);
     return new Statement(
         id(pair),
@@ -115,37 +117,35 @@ final class PairTable {
 
   private Text canDisagree(Pair pair) {
     PairAnswer<Boolean> answer = pair.canDisagree();
-    Sentence text = answer(pair, answer, PairWords.canDisagree(pair));
-    boolean hasCitation =
-        answer.isEstablished()
-            && answer.author() != Cell.Author.PERSON
-            && !answer.evidence().isEmpty();
-    return (hasCitation ? text.cited() : text)
-        .text(PairWords.note(pair).map(it -> (answer.isEstablished() ? "; " : " ") + it).orElse(""))
-        .cell();
+    Optional<String> note = PairWords.note(pair);
+    if (!answer.isEstablished()) {
+      return sentence(pair, answer).text("?" + note.map(it -> " " + it).orElse("")).cell();
+    }
+    // An agent's note replaces no cause that the files show.
+    boolean lacksCause = answer.author() == Cell.Author.AGENT || answer.detail().isEmpty();
+    Sentence text =
+        answer(
+            pair,
+            answer,
+            note.filter(unused -> lacksCause)
+                .map(it -> (answer.value() ? "yes: " : "no: ") + it)
+                .orElse(PairWords.canDisagree(pair)));
+    boolean hasCitation = answer.author() != Cell.Author.PERSON && !answer.evidence().isEmpty();
+    return (hasCitation ? text.cited() : text).cell();
   }
 
   private Text wanted(Pair pair) {
     if (pair.isUnmet()) {
-      return context.sentence(List.of()).bold("no").text(": they must agree in the end").cell();
+      return context.sentence(List.of()).text("required, ").bold("not met").cell();
     }
+    String required = pair.canDisagree().says(false) ? "required, met" : "required, not verified";
     return Text.of(
-        pair.mayDisagree()
-            .map(
-                may ->
-                    may
-                        ? "they may disagree"
-                        : (pair.canDisagree().says(false) ? "yes: " : "")
-                            + "they must agree in the end")
-            .orElse("not decided"));
+        pair.mayDisagree().map(may -> may ? "not required" : required).orElse("not decided"));
   }
 
   private Sentence answer(Pair pair, PairAnswer<?> answer, String words) {
     return sentence(pair, answer)
-        .prose(
-            answer.isEstablished()
-                ? words + (isAllOfAgent(pair) ? "" : PairWords.caveat(answer))
-                : "?");
+        .prose(answer.isEstablished() ? words + PairWords.dissent(answer) : "?");
   }
 
   private Sentence sentence(Pair pair, PairAnswer<?> answer) {
@@ -159,10 +159,10 @@ final class PairTable {
     return LineId.Kind.PAIR.of(pair.name());
   }
 
-  private static boolean isAllOfAgent(Pair pair) {
+  private static boolean hasAnswerOfAgent(Pair pair) {
     return pair.exists().author() == Cell.Author.AGENT
-        && pair.answers().stream()
-            .filter(Conclusion::isEstablished)
-            .allMatch(it -> it.author() == Cell.Author.AGENT && it.disagreesWith().isEmpty());
+        || pair.isAgentText(DeclaredPair.Field.FACT)
+        || pair.isAgentText(DeclaredPair.Field.NOTE)
+        || pair.answers().stream().anyMatch(it -> it.author() == Cell.Author.AGENT);
   }
 }

@@ -34,6 +34,10 @@ A plain arrow means "is configured to use".<#if it.hasDashedArrows()> A dashed a
 <#if kind == "FIXES">${line?counter}.<#else>-</#if> ${line?no_esc}
 </#list>
 </#if>
+<#if kind == "PAIRS" && rows?has_content>
+
+A: stays available with one copy. C: refuses or waits, to keep the copies consistent. L: answers early, for low latency.
+</#if>
 <#if kind == "OUTAGES" && rows?join("")?contains("| ?")>
 
 A question mark means that the effect is not known.

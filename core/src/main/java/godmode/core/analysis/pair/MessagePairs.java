@@ -105,9 +105,7 @@ final class MessagePairs {
         PairAnswer.found(
             Pair.Normally.LAGS,
             Certainty.TRACED,
-            kind == Pair.Kind.MESSAGES
-                ? between.get(1) + " is written later"
-                : "the work is done later",
+            kind == Pair.Kind.MESSAGES ? "the copy is written later" : "the work is done later",
             List.of(send.at())),
         cause
             .map(

@@ -44,7 +44,7 @@ public record Pair(
     ADDED
   }
 
-  /** What becomes of work while one copy cannot be reached. */
+  /** What the writer does while it cannot reach the broker or, without one, the second copy. */
   public enum CutOff {
     ACCEPTS,
     REFUSES,
@@ -76,6 +76,9 @@ public record Pair(
    * @param through the broker that carries the changes
    */
   public record Copies(Kind kind, List<String> between, Optional<String> through) {
+    /** Stands for a store that the files do not show. Design records keep this name. */
+    public static final String UNKNOWN_ORIGINAL = "another store";
+
     public String first() {
       return between.get(0);
     }
@@ -102,6 +105,21 @@ public record Pair(
 
   public Optional<String> note() {
     return text(DeclaredPair.Field.NOTE);
+  }
+
+  /** What users notice when the copies disagree, in a person's words. */
+  public Optional<String> harm() {
+    return entry.flatMap(it -> it.text(DeclaredPair.Field.HARM));
+  }
+
+  /**
+   * Whether {@link #cutOff} is a choice of CAP. A failure that may leave its first write behind is
+   * neither available nor consistent.
+   */
+  public boolean isCapChoice() {
+    return cutOff.value() == CutOff.ACCEPTS
+        || copies.kind() == Kind.REPLICAS
+        || canDisagree.says(false);
   }
 
   private Optional<String> text(DeclaredPair.Field field) {

@@ -15,31 +15,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Reads from the grid what happens to the functions of a pair while its second copy is out of
- * reach.
- */
+/** Reads from the grid what happens to the functions of a pair while its copies are cut off. */
 final class PairCells {
   private final Grid grid;
   private final Pair.Copies copies;
   private final List<UserFunction> writers;
 
-  /** The functions that start in a service which changes the fact. */
-  private final List<UserFunction> neighbors;
-
   PairCells(Design design, Pair.Copies copies, List<Handler> handlers) {
     this.grid = Grid.of(design);
     this.copies = copies;
-    this.neighbors =
-        grid.functions().stream()
-            .filter(
-                function ->
-                    function.starts().stream()
-                        .anyMatch(
-                            start ->
-                                handlers.stream()
-                                    .anyMatch(it -> it.owner().equals(start.handler()))))
-            .toList();
+
     this.writers =
         grid.functions().stream()
             .filter(
@@ -59,14 +44,13 @@ final class PairCells {
     return writers;
   }
 
-  /** The established cells of the second copy, or else of the broker, or else the guessed ones. */
+  /** The established cells of the known writers for the place that they write next. */
   List<Cell> deciding() {
-    return rows()
-        .map(row -> row.stream().filter(Cell::isEstablished).toList())
-        .filter(it -> !it.isEmpty())
-        .findFirst()
-        .or(() -> rows().findFirst())
-        .orElse(List.of());
+    return ofWriters(next()).filter(Cell::isEstablished).toList();
+  }
+
+  private String next() {
+    return copies.through().orElse(copies.last());
   }
 
   /** A cell by which a function loses the work that would have updated the second copy. */
@@ -75,8 +59,8 @@ final class PairCells {
     if (copies.kind() != Pair.Kind.QUEUED_WORK && copies.through().isEmpty()) {
       return Optional.empty();
     }
-    return rows()
-        .flatMap(List::stream)
+    return Stream.of(next(), copies.last())
+        .flatMap(this::ofWriters)
         .filter(it -> it.says(Outcome.LOSES_WORK))
         .findFirst()
         .map(
@@ -90,29 +74,23 @@ final class PairCells {
                     Optional.empty()));
   }
 
-  private Stream<List<Cell>> rows() {
-    // The grid is about whole components, and says nothing about a cut between the members of one.
-    return copies.kind() == Pair.Kind.REPLICAS
-        ? Stream.empty()
-        : Stream.concat(Stream.of(copies.last()), copies.through().stream()).map(this::row);
+  private Stream<Cell> ofWriters(String component) {
+    return writers.stream().map(it -> grid.cell(it.name(), component));
   }
 
-  private List<Cell> row(String component) {
-    if (!writers.isEmpty()) {
-      return writers.stream().map(it -> grid.cell(it.name(), component)).toList();
+  /** A function that needs both places may only read the fact, so it gives no more than a guess. */
+  Optional<PairAnswer<Pair.CutOff>> guessedCutOff() {
+    // The grid is about whole components, and says nothing about a cut between the members of one.
+    if (copies.kind() == Pair.Kind.REPLICAS) {
+      return Optional.empty();
     }
-    List<Cell> ofUsers =
-        grid.row(component).stream()
-            .filter(it -> grid.cell(it.function(), copies.first()).isAffected())
-            .toList();
-    return Stream.of(
-            neighbors.stream().map(it -> grid.cell(it.name(), component)).toList(),
-            ofUsers,
-            grid.row(component))
-        .map(row -> row.stream().filter(Cell::isAffected).toList())
-        .filter(it -> !it.isEmpty())
+    return Stream.concat(
+            ofWriters(next()),
+            grid.row(next()).stream()
+                .filter(it -> grid.cell(it.function(), copies.first()).isAffected()))
+        .filter(Cell::isAffected)
         .findFirst()
-        .orElse(ofUsers);
+        .map(it -> PairAnswer.guess(Pair.CutOff.of(it), ""));
   }
 
   Optional<PairAnswer<Pair.CutOff>> cutOff() {

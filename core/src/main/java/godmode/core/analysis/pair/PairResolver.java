@@ -31,9 +31,7 @@ record PairResolver(Design design, Proposal proposal, Optional<DeclaredPair> ent
     Optional<PairAnswer<Pair.CutOff>> ofGrid = cells.cutOff();
     PairAnswer<Pair.CutOff> cutOff =
         resolve(
-            ofGrid
-                .filter(it -> !it.isEstablished() && it.value() != Pair.CutOff.MIXED)
-                .orElse(proposal.cutOff()),
+            cells.guessedCutOff().orElse(proposal.cutOff()),
             Field.CUT_OFF,
             it -> EnumSpelling.parse(Pair.CutOff.class, it));
     PairAnswer<Boolean> canDisagree =
@@ -47,7 +45,13 @@ record PairResolver(Design design, Proposal proposal, Optional<DeclaredPair> ent
         exists(),
         cells.writers(),
         cells.deciding(),
-        ofGrid.filter(PairAnswer::isEstablished).map(it -> it.over(cutOff)).orElse(cutOff),
+        ofGrid
+            .map(
+                it ->
+                    it.value() == Pair.CutOff.MIXED || cutOff.author() == Cell.Author.AGENT
+                        ? it
+                        : it.over(cutOff))
+            .orElse(cutOff),
         resolve(
             proposal.normally(), Field.NORMALLY, it -> EnumSpelling.parse(Pair.Normally.class, it)),
         resolve(canDisagree, Field.CAN_DISAGREE, Boolean::valueOf),

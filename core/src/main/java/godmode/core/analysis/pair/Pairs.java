@@ -53,6 +53,8 @@ public record Pairs(List<Pair> all) {
                     it.exists().author(),
                     it.fact(),
                     it.note(),
+                    it.harm(),
+                    it.copies().through().map(broker -> List.of(it.copies().first(), broker)),
                     it.mayDisagree(),
                     it.answers().stream().map(Pairs::content).toList()))
         .toList();
@@ -78,13 +80,23 @@ public record Pairs(List<Pair> all) {
         proposals.putIfAbsent(Set.copyOf(entry.between()), added(entry));
       }
     }
-    return new Pairs(
+    List<Pair> pairs =
         proposals.entrySet().stream()
             .map(
                 it ->
                     new PairResolver(
                             design, it.getValue(), Optional.ofNullable(entries.get(it.getKey())))
                         .pair())
+            .filter(
+                it ->
+                    it.entry().isPresent()
+                        || !StoreUse.isDenied(design, it.functions(), it.copies().first()))
+            .toList();
+    return new Pairs(
+        pairs.stream()
+            .filter(
+                it ->
+                    it.entry().isPresent() || pairs.stream().noneMatch(other -> covers(other, it)))
             .sorted(
                 Comparator.comparing((Pair it) -> !it.isUnmet())
                     .thenComparing(it -> !it.isEstablished())
@@ -92,6 +104,16 @@ public record Pairs(List<Pair> all) {
                     .thenComparing(it -> it.copies().kind())
                     .thenComparing(Pair::name))
             .toList());
+  }
+
+  /** Whether a pair at both ends of a broker leaves nothing to say about the work queued in it. */
+  private static boolean covers(Pair pair, Pair queued) {
+    return queued.copies().kind() == Pair.Kind.QUEUED_WORK
+        && pair.exists().value()
+        && pair.copies().first().equals(queued.copies().first())
+        && pair.copies().through().equals(Optional.of(queued.copies().last()))
+        && (pair.isEstablished() || !queued.isEstablished())
+        && (pair.canDisagree().says(true) || !queued.canDisagree().says(true));
   }
 
   private static Map<Set<String>, Proposal> proposals(Design design) {

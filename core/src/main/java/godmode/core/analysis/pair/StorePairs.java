@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  * beside it.
  */
 final class StorePairs {
-  /** Stands for a store that the files do not show. Design records keep this name. */
-  private static final String UNKNOWN_ORIGINAL = "another store";
 
   private final Design design;
 
@@ -158,7 +156,8 @@ final class StorePairs {
                     new Pair.Copies(
                         kindOf(copy),
                         List.of(
-                            databases.size() == 1 ? databases.get(0) : UNKNOWN_ORIGINAL, copy.id()),
+                            databases.size() == 1 ? databases.get(0) : Pair.Copies.UNKNOWN_ORIGINAL,
+                            copy.id()),
                         Optional.empty()),
                     PairAnswer.guess(
                         true, "a store like " + copy.id() + " usually repeats other data"),

@@ -1,8 +1,12 @@
 package godmode.core.analysis.pair;
 
 import godmode.core.analysis.dependency.DependencyGraph;
+import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
+import godmode.core.analysis.function.UserFunction;
 import godmode.core.analysis.role.StoreRole;
 import godmode.core.assembly.design.Cluster;
+import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.Connection;
 import godmode.core.assembly.evidence.Handler;
@@ -27,7 +31,11 @@ record StoreUse(Cluster store, Handler.Effect effect, boolean isTraced) {
       if (effect.kind() == kind && !effect.target().isEmpty()) {
         List<String> targets = DependencyGraph.of(design).targets(handler.owner(), effect.target());
         // One call uses one store, so several that fit must not form a pair with each other.
-        stores(design, targets.stream()).stream()
+        stores(
+                design,
+                targets.stream()
+                    .filter(it -> targets.size() == 1 || !isDenied(design, handler.owner(), it)))
+            .stream()
             .limit(1)
             .forEach(
                 it ->
@@ -43,7 +51,31 @@ record StoreUse(Cluster store, Handler.Effect effect, boolean isTraced) {
   /** The stores of application data to which a service is connected. */
   static List<Cluster> connectedTo(Design design, String service) {
     return stores(
-        design, DependencyGraph.of(design).usesBy(service).stream().map(Connection::target));
+        design,
+        DependencyGraph.of(design).usesBy(service).stream()
+            .map(Connection::target)
+            .filter(it -> !isDenied(design, service, it)));
+  }
+
+  /**
+   * Whether a person says that no function of a service needs a store, which ends guesses of it.
+   */
+  private static boolean isDenied(Design design, String service, String store) {
+    return isDenied(
+        design,
+        Grid.of(design).functions().stream()
+            .filter(it -> it.starts().stream().anyMatch(start -> start.handler().equals(service)))
+            .toList(),
+        store);
+  }
+
+  static boolean isDenied(Design design, List<UserFunction> functions, String store) {
+    return !functions.isEmpty()
+        && functions.stream()
+            .map(it -> Grid.of(design).cell(it.name(), store))
+            .allMatch(
+                it ->
+                    it.author() == Cell.Author.PERSON && it.says(DeclaredNeeds.Outcome.UNAFFECTED));
   }
 
   static List<Cluster> databasesOf(Design design, String service) {

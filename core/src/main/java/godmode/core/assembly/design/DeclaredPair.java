@@ -35,6 +35,7 @@ public record DeclaredPair(String id, List<String> between, DeclaredValues decla
     NORMALLY,
     CAN_DISAGREE,
     NOTE,
+    HARM,
     MAY_DISAGREE,
     REJECTED;
 

@@ -63,7 +63,7 @@ public record SystemTradeOff(Set<WhenUnreachable> choices, Set<Pacelc> classes, 
     List<Pair> candidates = Pairs.of(design).candidates();
     List<Pair> stated =
         candidates.stream()
-            .filter(it -> it.isEstablished() && it.cutOff().isEstablished())
+            .filter(it -> it.isEstablished() && it.cutOff().isEstablished() && it.isCapChoice())
             .toList();
     return new SystemTradeOff(
         stated.stream().flatMap(SystemTradeOff::choicesOf).collect(Collectors.toSet()),

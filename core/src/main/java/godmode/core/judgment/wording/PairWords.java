@@ -4,6 +4,7 @@ import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.pair.Pair;
 import godmode.core.analysis.pair.PairAnswer;
 import godmode.core.assembly.design.DeclaredPair;
+import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +14,17 @@ import java.util.stream.Collectors;
 public final class PairWords {
   private PairWords() {}
 
-  /** Names the copies of pairs of one kind. */
+  /** Names the copies of pairs that share a row. */
   public static String copies(List<Pair> alike) {
-    return alike.get(0).copies().kind() == Pair.Kind.REPLICAS
+    Pair.Copies first = alike.get(0).copies();
+    if (alike.size() > 1 && first.through().isPresent()) {
+      return first.first()
+          + " and its copies in "
+          + SharedPhrases.list(alike.stream().map(it -> it.copies().last()).toList())
+          + ", through "
+          + first.through().get();
+    }
+    return first.kind() == Pair.Kind.REPLICAS
         ? "the members of "
             + (alike.size() > 1 ? "each of " : "")
             + SharedPhrases.list(alike.stream().map(it -> it.copies().first()).toList())
@@ -28,6 +37,9 @@ public final class PairWords {
   }
 
   private static String both(Pair.Copies copies) {
+    if (copies.first().equals(Pair.Copies.UNKNOWN_ORIGINAL)) {
+      return copies.last() + " and the source of its data";
+    }
     return switch (copies.kind()) {
       case REPLICAS -> "the members of " + copies.first();
       case QUEUED_WORK -> copies.first() + " and the work queued in " + copies.last();
@@ -38,8 +50,9 @@ public final class PairWords {
   public static String cutOff(Pair pair) {
     return switch (pair.cutOff().value()) {
       case ACCEPTS -> detail(pair.cutOff(), "accepts work") + " (A)";
-      case REFUSES -> detail(pair.cutOff(), "refuses work") + " (C)";
-      case MIXED -> pair.cutOff().detail() + " (A and C)";
+      case REFUSES ->
+          detail(pair.cutOff(), "the request fails") + (pair.isCapChoice() ? " (C)" : "");
+      case MIXED -> pair.cutOff().detail() + (pair.isCapChoice() ? " (A and C)" : "");
     };
   }
 
@@ -54,34 +67,36 @@ public final class PairWords {
   }
 
   public static String canDisagree(Pair pair) {
-    return (pair.canDisagree().value() ? "yes" : "no") + how(pair);
+    return (pair.canDisagree().value() ? "yes" : "no") + cause(pair);
   }
 
   private static String how(Pair pair) {
-    return pair.canDisagree().detail().isEmpty() ? "" : ": " + pair.canDisagree().detail();
+    return !pair.canDisagree().isEstablished() || pair.canDisagree().detail().isEmpty()
+        ? ""
+        : ": " + pair.canDisagree().detail();
   }
 
   /** Says whose answer it is, if an agent's, and who contradicts it; else empty. */
   public static String caveat(PairAnswer<?> answer) {
-    return (answer.author() == Cell.Author.AGENT ? " (says an agent)" : "")
-        + answer
-            .disagreesWith()
-            .map(
-                it ->
-                    switch (it.author()) {
-                      case FILES -> " (the files say otherwise)";
-                      case PERSON -> " (another answer says otherwise)";
-                      case AGENT -> " (an agent says otherwise)";
-                    })
-            .orElse("");
+    return (answer.author() == Cell.Author.AGENT ? " (says an agent)" : "") + dissent(answer);
+  }
+
+  /** Says who contradicts an answer; else empty. */
+  public static String dissent(PairAnswer<?> answer) {
+    return answer
+        .disagreesWith()
+        .map(
+            it ->
+                switch (it.author()) {
+                  case FILES -> " (the files say otherwise)";
+                  case PERSON -> " (another answer says otherwise)";
+                  case AGENT -> " (an agent says otherwise)";
+                })
+        .orElse("");
   }
 
   public static Optional<String> note(Pair pair) {
-    return pair.note()
-        .map(
-            it ->
-                it.replaceFirst("\\.$", "")
-                    + (pair.isAgentText(DeclaredPair.Field.NOTE) ? " (says an agent)" : ""));
+    return pair.note().map(it -> it.replaceFirst("\\.$", ""));
   }
 
   /**
@@ -113,9 +128,30 @@ public final class PairWords {
         .orElse(how(pair));
   }
 
-  public static String question(List<Pair> alike) {
-    return "Is one fact kept twice in "
-        + alike.stream().map(it -> copies(List.of(it))).collect(Collectors.joining(", or in "))
-        + "?";
+  /** Asks whether pairs of one kind exist. */
+  public static String question(List<Pair> pairs) {
+    return Grouping.by(
+            pairs.stream().map(Pair::copies),
+            it -> it.kind() == Pair.Kind.REPLICAS ? "" : it.first())
+        .map(
+            it ->
+                question(
+                    it.get(0),
+                    SharedPhrases.joined(it.stream().map(Pair.Copies::last).toList(), " or ")))
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String question(Pair.Copies copies, String places) {
+    String source =
+        copies.first().equals(Pair.Copies.UNKNOWN_ORIGINAL)
+            ? "that is stored elsewhere"
+            : "in " + copies.first();
+    return "Does "
+        + places
+        + switch (copies.kind()) {
+          case REPLICAS -> " keep its data on several members?";
+          case QUEUED_WORK -> " carry messages about data " + source + "?";
+          default -> " hold a copy of data " + source + "?";
+        };
   }
 }
