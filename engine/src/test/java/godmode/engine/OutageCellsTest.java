@@ -112,7 +112,7 @@ class OutageCellsTest {
     assertThat(arrows(design))
         .contains("videos --> index")
         .noneMatch(it -> it.contains("web-client") || it.contains("rabbit"));
-    assertThat(chart(design)).containsSubsequence("also used", "web-client", "end\n");
+    assertThat(chart(design)).containsSubsequence("also used", "web-client");
   }
 
   @Test
@@ -213,7 +213,7 @@ class OutageCellsTest {
   }
 
   @Test
-  void a_gatekeeper_passes_nothing_on_and_a_shared_address_is_a_guess() throws IOException {
+  void a_gatekeeper_passes_nothing_on_and_a_shared_address_is_no_use() throws IOException {
     Shop shop =
         new Shop(folder)
             .with("all.env", "DATABASE_URL=mysql://db:3306/app\n")
@@ -237,7 +237,7 @@ class OutageCellsTest {
 
     assertThat(arrows(design))
         .containsExactlyInAnyOrder(
-            "users --> edge", "edge --> guard", "edge --> api", "guard --> db", "api -.-> db");
+            "users --> edge", "edge --> guard", "edge --> api", "guard --> db");
     assertThat(chart(design)).doesNotContain("MySQL");
   }
 

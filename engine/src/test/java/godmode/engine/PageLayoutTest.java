@@ -293,7 +293,7 @@ class PageLayoutTest {
                 "shop",
                 "functions.buy.without.stops",
                 "smtp"))
-        .contains("\"smtp\"", "also used");
+        .contains("also used", "<br/>smtp");
   }
 
   @Test

@@ -11,12 +11,10 @@ import godmode.core.analysis.function.UserFunction;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.ConnectionKind;
-import godmode.core.assembly.evidence.DetectionSite;
 import godmode.core.assembly.evidence.Wiring;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.fact.Conclusion;
-import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.EdgeType;
 import godmode.core.judgment.wording.ProductNames;
@@ -133,11 +131,13 @@ public final class FunctionDiagram {
             components.stream().filter(it -> hasArrow(it, links)).toList(), links, this::type);
     boxes.all().forEach(it -> draw(chart, it, boxes.storesOf(it.get(0))));
     if (hasArrow(UNKNOWN, arrows)) {
-      chart.open("also used");
-      arrows.stream()
-          .filter(Arrow::hasUnknownSource)
-          .forEach(it -> draw(chart, List.of(it.to()), List.of()));
-      chart.close();
+      // Mermaid would let the frame of a subgraph cover other arrows.
+      Stream<String> names =
+          arrows.stream().filter(Arrow::hasUnknownSource).map(it -> caption(it.to()));
+      chart.node(
+          UNKNOWN,
+          NodeShape.of(ComponentType.SERVICE),
+          Stream.concat(Stream.of("also used:"), names).toList());
     }
     if (!components.containsAll(needed)) {
       long omitted = needed.stream().filter(it -> !hasArrow(it, arrows)).count();
@@ -416,7 +416,7 @@ public final class FunctionDiagram {
    */
   private Optional<Arrow> arrowOfEdge(Edge edge) {
     boolean isShown =
-        (graph.hasAddress(edge.source(), edge.target()) && hasOwnEvidence(edge))
+        graph.hasAddress(edge.source(), edge.target())
             || (edge.isEstablished() && edge.basis() != Wiring.Basis.CONNECTION);
     boolean targetsStore = type(edge.target()).keepsState();
     if (edge.type() == EdgeType.STARTUP || (!targetsStore && isMessage(edge))) {
@@ -439,23 +439,6 @@ public final class FunctionDiagram {
         type(edge.target()) == ComponentType.BROKER || edge.type() == EdgeType.QUEUED;
     return Optional.of(
         new Arrow(edge.source(), edge.target(), isMessage ? Meaning.SENDS : Meaning.USES, isShown));
-  }
-
-  /**
-   * A line that several components share, as in an env file, does not show which of them use it.
-   */
-  private boolean hasOwnEvidence(Edge edge) {
-    Map<Boolean, Set<SourceLocation>> placesByIsOwn =
-        graph.usesOf(edge.target()).stream()
-            .collect(
-                Collectors.partitioningBy(
-                    it -> it.source().equals(edge.source()),
-                    Collectors.flatMapping(
-                        it -> it.detectionSites().stream().map(DetectionSite::at),
-                        Collectors.toSet())));
-    return !placesByIsOwn
-        .getOrDefault(false, Set.of())
-        .containsAll(placesByIsOwn.getOrDefault(true, Set.of()));
   }
 
   private boolean sends(Edge edge) {
