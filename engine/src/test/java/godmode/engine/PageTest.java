@@ -3,10 +3,16 @@ package godmode.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.judgment.report.ReviewSection;
+import godmode.core.judgment.review.Review;
+import godmode.engine.interview.PageEditor;
+import godmode.engine.interview.SessionFiles;
+import godmode.engine.session.Session;
 import godmode.templates.document.DocumentRequest;
 import godmode.templates.document.Documents;
+import godmode.templates.page.PagePreview;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -147,6 +153,56 @@ class PageTest {
   }
 
   @Test
+  void the_lead_says_what_is_lost_and_names_one_way_to_lose_a_message() throws IOException {
+    String page =
+        page(SEND, true, "data.records.backup", "dump", "functions.borrow.may-lose", "false");
+
+    assertThat(page.substring(0, page.indexOf("Describes")))
+        .containsOnlyOnce("**A message")
+        .contains("(requirement not met for \"borrow\")")
+        .doesNotContain("lose work");
+  }
+
+  @Test
+  void the_loss_of_all_data_leads_before_an_unmet_requirement() throws IOException {
+    String compose = COMPOSE.replace("    volumes: [\"db:/var/lib/postgresql/data\"]\n", "");
+    Session session =
+        new Shop(folder)
+            .with("compose.yaml", compose)
+            .session(
+                "functions.search.covers",
+                "catalog",
+                "functions.search.on-failure",
+                "keeps-working");
+
+    assertThat(PagePreview.of(session.review()).entries().get(0).id()).endsWith("data-loss:db");
+  }
+
+  @Test
+  void the_preview_equals_the_written_page_after_a_proposal_was_accepted() throws IOException {
+    String path = "functions.search.on-failure";
+    Session session =
+        new Shop(folder)
+            .with("compose.yaml", COMPOSE)
+            .session(
+                "functions.search.covers",
+                "catalog",
+                path,
+                "may-stop",
+                "functions.search.may-lose",
+                "true");
+    session.answers().markAsProposals(Set.of(path));
+    DocumentRequest request = new DocumentRequest("docs", List.of(ReviewSection.CAP), Set.of());
+
+    List<String> preview =
+        new PageEditor(session, () -> {}).entries().stream().map(PagePreview.Entry::text).toList();
+    Review written = new SessionFiles(session, request, "team", Instant.EPOCH).write().review();
+
+    assertThat(preview).contains("search: may lose work.");
+    assertThat(PagePreview.of(written).entries()).map(PagePreview.Entry::text).isEqualTo(preview);
+  }
+
+  @Test
   void a_backup_declared_missing_is_not_described_as_disabled() throws IOException {
     assertThat(page(SEND, true, "data.records.no-backup", "missing"))
         .contains("`db` may be impossible to restore**: no backup is made")
@@ -156,7 +212,8 @@ class PageTest {
   @Test
   void a_lost_message_leads_under_the_name_of_its_function() throws IOException {
     assertThat(page(SEND, true, "data.records.backup", "nightly dump"))
-        .contains("**\"borrow\" can lose work**. A message can be lost");
+        .containsSubsequence(
+            "**A message can be lost", "This affects messages of \"borrow\".", "Describes");
   }
 
   @Test
@@ -181,6 +238,6 @@ class PageTest {
                 "map.queue.storage",
                 "container"))
         .contains("A message can be lost")
-        .doesNotContain("\"borrow\" can lose work");
+        .doesNotContain("\"borrow\" can lose work", "messages of \"borrow\"");
   }
 }

@@ -36,7 +36,7 @@ public final class PageEditor {
 
   /** The page with all edits so far. */
   public List<Entry> entries() {
-    return PagePreview.of(session.review()).entries();
+    return PagePreview.of(SessionFiles.preview(session)).entries();
   }
 
   public GridEditor cells() {

@@ -88,10 +88,24 @@ public final class SessionFiles {
    */
   private record Planned(Review review, Review documented, List<Document> files) {}
 
+  /**
+   * The review from which the page would be written now. Unlike the session's own, it knows which
+   * answers are only accepted proposals. The page shows neither their author nor their date.
+   */
+  static Review preview(Session session) {
+    String path = session.project().recordPath(session.system());
+    try {
+      String text = recordWithAnswers(path, session, /* user= */ "", Instant.EPOCH);
+      DeclaredValues values = DotGodmodeFolder.declarations(path, text, DesignRecord.Kind.RECORD);
+      return session.documented(values, session.answers().reviewed(values));
+    } catch (IOException failure) {
+      throw new UserError("cannot read " + path + ": " + failure.getMessage());
+    }
+  }
+
   private Planned plan() throws IOException {
     String path = session.project().recordPath(session.system());
-    Optional<String> oldRecordText = session.project().text(path);
-    String newRecordText = recordWithAnswers(DesignRecord.upgraded(path, oldRecordText.orElse("")));
+    String newRecordText = recordWithAnswers(path, session, user, now);
     DeclaredValues declarations =
         DotGodmodeFolder.declarations(path, newRecordText, DesignRecord.Kind.RECORD);
     Review review = session.reviewOf(declarations);
@@ -106,7 +120,9 @@ public final class SessionFiles {
    * The text of the record with this session's answers. A person's answers are noted with their
    * author; those from an answers file get no note.
    */
-  private String recordWithAnswers(String oldRecordText) {
+  private static String recordWithAnswers(String path, Session session, String user, Instant now)
+      throws IOException {
+    String oldRecordText = DesignRecord.upgraded(path, session.project().text(path).orElse(""));
     Map<String, String> unattributedValues = new LinkedHashMap<>();
     if (oldRecordText.isEmpty()) {
       unattributedValues.put("system.name", session.system());
@@ -117,12 +133,11 @@ public final class SessionFiles {
             DesignRecordWriter.apply(oldRecordText, unattributedValues),
             session.answers().answered(),
             new DesignRecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC)),
-            notes());
+            notes(session));
     newRecordText = DesignRecordWriter.without(newRecordText, session.submission()::obsoleteIn);
     Set<String> answeredPaths = new LinkedHashSet<>(session.answers().answered().keySet());
     answeredPaths.addAll(unattributedValues.keySet());
     Review review = session.review();
-    String path = session.project().recordPath(session.system());
     // Decisions that rest on a changed CAP answer are marked as stale. The old record is read as a
     // PART because it may not exist yet.
     return DesignRecordWriter.stale(
@@ -138,7 +153,7 @@ public final class SessionFiles {
    * Returns the notes on how each answer came about. A decision that was neither asked, which gives
    * it a note, nor set on the command line, must follow from another answer.
    */
-  private Map<String, DesignRecordWriter.Note> notes() {
+  private static Map<String, DesignRecordWriter.Note> notes(Session session) {
     Map<String, DesignRecordWriter.Note> notes = new LinkedHashMap<>(session.answers().notes());
     session.answers().answered().keySet().stream()
         .filter(

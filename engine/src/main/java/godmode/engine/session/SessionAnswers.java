@@ -139,7 +139,7 @@ public final class SessionAnswers {
   }
 
   /** The review of these declarations, with the remarks on the answers. */
-  Review reviewed(DeclaredValues values) {
+  public Review reviewed(DeclaredValues values) {
     return reviewer.apply(values, remarks);
   }
 

@@ -51,7 +51,7 @@ public final class UnservedPortRule implements Rule.OfService {
     }
     return violated(
             Severity.WARNING,
-            "%s connects to %s, but the Service %s exposes only port %s",
+            "%s is configured to connect to %s, but the Service %s exposes only port %s",
             service.id(),
             address,
             host,

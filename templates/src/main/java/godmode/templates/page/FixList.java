@@ -4,6 +4,7 @@ import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.requirement.Requirement.Kind;
 import godmode.core.judgment.risk.Risk;
+import godmode.core.judgment.risk.RiskCause;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class FixList {
     this.context = context;
   }
 
-  /** What the design record requires comes first, then what is broken today, then the ranking. */
+  /** The order is: the loss of all data, what is required, what is broken today, the ranking. */
   Stream<Statement> lines() {
     FixText text = new FixText(context);
     Stream<Statement> required =
@@ -31,7 +32,18 @@ final class FixList {
             .map(gap -> context.riskBehind(gap).map(text::of).orElseGet(() -> text.of(gap)));
     Stream<Statement> ranked =
         context.risks().stream().filter(it -> !isPremature(it)).sorted(BROKEN_FIRST).map(text::of);
-    return Grouping.by(Stream.concat(required, ranked), Statement::id).map(it -> it.get(0));
+    return Grouping.by(
+            Stream.of(context.totalLoss().stream().map(text::of), required, ranked)
+                .flatMap(it -> it),
+            FixList::remedy)
+        .map(it -> it.get(0));
+  }
+
+  /** An outbox ends every kind of dual write, so they share one entry. */
+  private static Object remedy(Statement entry) {
+    return entry.conclusions().get(0) instanceof Risk risk && risk.is(RiskCause.Kind.DUAL_WRITE)
+        ? RiskCause.Kind.DUAL_WRITE
+        : entry.id();
   }
 
   /**

@@ -8,15 +8,15 @@ import godmode.core.facts.catalog.Technology;
 import godmode.core.facts.fact.Conclusion;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.risk.Risk;
+import godmode.core.judgment.risk.RiskCause;
 import godmode.core.judgment.risk.RiskText;
+import godmode.core.judgment.wording.ImpactWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Words one entry of the list of fixes: the damage, its cause and place, and the change. */
 final class FixText {
-  private static final int CHANNELS_MAX = 2;
-
   private final PageContext context;
 
   FixText(PageContext context) {
@@ -29,33 +29,32 @@ final class FixText {
         context
             .sentence(gap.evidence(), gap.subject())
             .marking(context.components())
-            .bold(Lead.harm(gap) + ".")
-            // The final period is removed, because the citation comes before it.
-            .prose(" " + gap.have().replaceFirst("\\.$", ""))
+            .bold(context.harm(gap))
+            .prose(
+                gap.kind() == Requirement.Kind.FUNCTION_LOSS
+                    ? ""
+                    : ". " + Sentence.unended(gap.have()))
             .cited()
-            .marking(List.of(gap.subject()))
             .prose(". " + fix.action());
     return finish(sentence, fix).states(context.id(gap), gap);
   }
 
   Statement of(Risk risk) {
     RiskText text = risk.text();
+    List<String> others = others(risk);
     Sentence sentence =
         context
             .sentence(context.inFiles(risk.evidence(), risk.component()), risk.component())
-            .marking(mentioned(risk))
+            .marking(Stream.concat(mentioned(risk).stream(), others.stream()).toList())
             .bold(context.capitalized(text.headline()))
             .prose(text.cause().isEmpty() ? "" : ": " + text.cause())
-            .cited();
-    nameChannels(sentence, risk);
+            .cited()
+            .prose(others.isEmpty() ? "" : "; likewise in " + ImpactWords.names(others));
     sentence
         .text(isChoice(risk) ? ". If that is not acceptable: " : ". ")
         .prose(risk.fix().action())
         .text(precondition(risk));
-    if (!text.others().isEmpty()) {
-      sentence.text(" The same cause was found in ").names(text.others()).text(".");
-    }
-    Stream<Requirement> gaps = context.gaps().stream().filter(it -> FixList.settles(risk, it));
+    Stream<Requirement> gaps = context.gapsFrom(risk);
     return finish(sentence, risk.fix())
         .states(
             LineId.Kind.RISK.of(risk.id()),
@@ -91,30 +90,14 @@ final class FixText {
     return sentence.text(fix.steps().isEmpty() ? "" : " †");
   }
 
-  /** Says which messages the cited line concerns, since "a message" alone tells nobody. */
-  private void nameChannels(Sentence sentence, Risk risk) {
-    List<String> channels =
-        citedPaths(risk)
-            .map(it -> it.path().channel())
-            .filter(it -> !it.isEmpty())
-            .distinct()
-            .toList();
-    // A risk of a store, here the broker, is not tied to particular channels.
-    if (!channels.isEmpty() && !context.isStore(risk.component())) {
-      boolean namesAllChannels = channels.size() <= CHANNELS_MAX && !hasOtherPaths(risk, channels);
-      sentence
-          .text(namesAllChannels ? ". This concerns " : ". This concerns, among others, ")
-          .text("messages on ")
-          .names(channels.stream().limit(CHANNELS_MAX).toList());
-    }
-  }
-
-  private boolean hasOtherPaths(Risk risk, List<String> channels) {
-    return context.analysis().deliveries().stream()
-        .anyMatch(
-            it ->
-                it.causes().stream().anyMatch(risk::has)
-                    && !channels.contains(it.path().channel()));
+  /** The components that need the same change, and that the headline does not name. */
+  private List<String> others(Risk risk) {
+    Stream<String> dualWriters =
+        context.risks().stream()
+            .filter(it -> risk.is(RiskCause.Kind.DUAL_WRITE) && it.is(RiskCause.Kind.DUAL_WRITE))
+            .flatMap(it -> it.components().stream())
+            .filter(it -> !risk.components().contains(it));
+    return Stream.concat(risk.text().others().stream(), dualWriters).distinct().toList();
   }
 
   private Stream<Delivery> citedPaths(Risk risk) {

@@ -4,6 +4,7 @@ import godmode.core.analysis.function.Cell;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.assembly.design.FunctionPromise;
+import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.requirement.Requirement;
@@ -23,6 +24,7 @@ final class Lead {
   Stream<Statement> lines() {
     Stream<Statement> candidates =
         Stream.of(
+                context.totalLoss().stream().map(this::risk),
                 new PairTable(context).lead(),
                 context.gaps().stream()
                     .filter(it -> it.kind() != Requirement.Kind.AGREEMENT)
@@ -34,26 +36,37 @@ final class Lead {
                     .sorted(FixList.BROKEN_FIRST)
                     .map(this::risk))
             .flatMap(it -> it);
-    return Grouping.by(candidates, Statement::id).map(it -> it.get(0));
+    Stream<Statement> distinct = Grouping.by(candidates, Statement::id).map(it -> it.get(0));
+    return Grouping.by(distinct, this::topic).map(it -> it.get(0));
   }
 
-  /** What an unmet requirement means for users, as a clause. */
-  static String harm(Requirement gap) {
-    return gap.label()
-        + switch (gap.kind()) {
-          case FUNCTION_LOSS -> " can lose work";
-          case FUNCTION_REPEAT -> " can take effect twice";
-          default -> (gap.certain() ? " does not " : " may not ") + gap.need();
-        };
+  /** Lines with the same topic, such as two ways to lose a message, tell readers the same. */
+  private Object topic(Statement line) {
+    Conclusion first = line.conclusions().get(0);
+    if (first instanceof Requirement gap) {
+      return context.riskBehind(gap).<Object>map(Risk::damage).orElse(line.id());
+    }
+    if (first instanceof Risk risk) {
+      return risk.damage();
+    }
+    // Copies disagree for good when an update is lost on its way.
+    return line.id().kind() == LineId.Kind.PAIR ? Risk.Damage.LOST_MESSAGES : line.id();
   }
 
   private Statement unmet(Requirement gap) {
     return context
         .sentence(gap.evidence(), gap.subject())
         .marking(context.components())
-        .bold(harm(gap))
-        .prose(" (requirement " + gap.status().word() + "). " + gap.have())
+        .bold(context.harm(gap))
+        .prose(
+            gap.kind() == Requirement.Kind.FUNCTION_LOSS
+                ? status(gap) + "."
+                : " (requirement " + gap.status().word() + "). " + gap.have())
         .states(context.id(gap), gap);
+  }
+
+  private static String status(Requirement gap) {
+    return " (requirement " + gap.status().word() + " for " + gap.label() + ")";
   }
 
   private Stream<Statement> cells(Outcome outcome, String harm) {
@@ -107,6 +120,10 @@ final class Lead {
     if (risk.damage() == Risk.Damage.ALL_DATA || risk.damage() == Risk.Damage.RECENT_DATA) {
       return risk.components().stream().anyMatch(this::keepsWork);
     }
+    if (risk.damage() == Risk.Damage.NO_BACKUP_FOUND) {
+      // Nobody has said that the files of an application cannot be made again.
+      return risk.components().stream().anyMatch(context::isStore);
+    }
     return risk.trigger() == Risk.Trigger.NONE
         || risk.damage().compareTo(Risk.Damage.FULL_OUTAGE) < 0;
   }
@@ -126,19 +143,18 @@ final class Lead {
   }
 
   private Statement risk(Risk risk) {
-    Sentence sentence =
-        context.sentence(risk.evidence(), risk.component()).marking(risk.components());
     List<Cell> harmed = harmedBy(risk);
-    if (harmed.isEmpty()) {
-      sentence
-          .bold(context.capitalized(risk.text().headline()))
-          .prose(risk.text().cause().isEmpty() ? "" : ": " + risk.text().cause());
-    } else {
-      sentence
-          .bold(context.functionsOf(harmed) + " can lose work")
-          .prose(". " + context.capitalized(risk.text().headline()));
-    }
-    return sentence.text(".").states(LineId.Kind.RISK.of(risk.id()), risk);
+    return context
+        .sentence(risk.evidence(), risk.component())
+        .marking(risk.components())
+        .bold(context.capitalized(risk.text().headline()))
+        .prose(risk.text().cause().isEmpty() ? "" : ": " + risk.text().cause())
+        .prose(context.gapsFrom(risk).findFirst().map(Lead::status).orElse(""))
+        .text(
+            harmed.isEmpty()
+                ? "."
+                : ". This affects messages of " + context.functionsOf(harmed) + ".")
+        .states(LineId.Kind.RISK.of(risk.id()), risk);
   }
 
   /** The cells of the confirmed functions whose own messages a risk loses. */

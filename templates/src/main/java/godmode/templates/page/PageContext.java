@@ -10,6 +10,7 @@ import godmode.core.analysis.function.UserFunction;
 import godmode.core.analysis.impact.StoreOutcome;
 import godmode.core.assembly.design.CitedLocationChooser;
 import godmode.core.assembly.design.Cluster;
+import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.Deployment;
 import godmode.core.assembly.evidence.DetectionSite;
@@ -25,6 +26,7 @@ import godmode.core.judgment.promise.Requirements;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.risk.Risk;
+import godmode.core.judgment.risk.RiskCause;
 import godmode.core.judgment.risk.SystemAnalysis;
 import godmode.core.judgment.wording.FaultDescription;
 import godmode.templates.failures.ShownSystem;
@@ -99,7 +101,60 @@ final class PageContext {
 
   /** The risk that is the reason for a gap. */
   Optional<Risk> riskBehind(Requirement gap) {
-    return risks().stream().filter(it -> FixList.settles(it, gap)).findFirst();
+    return risks().stream()
+        .filter(it -> FixList.settles(it, gap))
+        // Several services can send through one line of a shared library.
+        .min(Comparator.comparing(it -> !it.evidence().containsAll(gap.evidence())))
+        .or(() -> losingCell(gap).flatMap(this::dualWriteInto));
+  }
+
+  Stream<Requirement> gapsFrom(Risk risk) {
+    return gaps().stream().filter(it -> riskBehind(it).equals(Optional.of(risk)));
+  }
+
+  /** The outbox that ends a dual write also keeps the messages while their broker is down. */
+  private Optional<Risk> dualWriteInto(Cell cell) {
+    return functions().stream()
+        .filter(it -> it.name().equals(cell.function()))
+        .flatMap(it -> it.deliveries().stream())
+        .filter(it -> it.path().broker().map(Cluster::id).equals(Optional.of(cell.component())))
+        .flatMap(it -> it.causes().stream())
+        .flatMap(
+            cause ->
+                risks().stream().filter(it -> it.is(RiskCause.Kind.DUAL_WRITE) && it.has(cause)))
+        .findFirst();
+  }
+
+  /** The cell that breaks a promise to lose nothing. */
+  private Optional<Cell> losingCell(Requirement gap) {
+    return gap.kind() == Requirement.Kind.FUNCTION_LOSS
+        ? grid().column(gap.subject()).stream()
+            .filter(it -> it.says(Outcome.LOSES_WORK) && it.evidence().equals(gap.evidence()))
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /** What an unmet requirement means for users, as a clause. For a loss, it says what is lost. */
+  String harm(Requirement gap) {
+    return switch (gap.kind()) {
+      case FUNCTION_LOSS ->
+          losingCell(gap)
+              .map(
+                  it ->
+                      "%s %s lose work while %s is down"
+                          .formatted(gap.label(), it.certain() ? "can" : "may", it.component()))
+              .orElseGet(() -> Sentence.unended(gap.have()));
+      case FUNCTION_REPEAT -> gap.label() + " can take effect twice";
+      default -> gap.label() + (gap.certain() ? " does not " : " may not ") + gap.need();
+    };
+  }
+
+  /** The greatest risk that an ordinary fault destroys all records of a store or a service. */
+  Optional<Risk> totalLoss() {
+    return risks().stream()
+        .filter(it -> it.damage() == Risk.Damage.ALL_DATA)
+        .filter(it -> it.components().stream().anyMatch(id -> holdsRecords(id) || !isStore(id)))
+        .findFirst();
   }
 
   /** A gap and the risk behind it are one conclusion for readers. */

@@ -61,12 +61,23 @@ public record Section(Kind kind, List<String> heads, List<Line> lines) {
     return kind.table(heads, otherLines);
   }
 
-  /** Keeps the first lines, and every fix that people wrote or that their answers call for. */
+  /**
+   * Keeps the first lines. Fixes that people wrote or that their answers call for always stay, and
+   * take the places of all others but the first two.
+   */
   Section shortened() {
-    return with(
-        Stream.concat(
-            lines.stream().limit(kind.linesMax),
-            lines.stream().skip(kind.linesMax).filter(it -> kind == Kind.FIXES && isAnswered(it))));
+    List<Line> kept =
+        kind == Kind.FIXES
+            ? Stream.concat(
+                    lines.stream().limit(2), lines.stream().skip(2).filter(Section::isAnswered))
+                .toList()
+            : List.of();
+    List<Line> fitting =
+        lines.stream()
+            .filter(it -> !kept.contains(it))
+            .limit(Math.max(0, kind.linesMax - kept.size()))
+            .toList();
+    return with(lines.stream().filter(it -> kept.contains(it) || fitting.contains(it)));
   }
 
   private static boolean isAnswered(Line line) {

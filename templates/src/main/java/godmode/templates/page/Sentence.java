@@ -173,6 +173,11 @@ final class Sentence {
     return new Question(id, places, List.of(cell()));
   }
 
+  /** A sentence without its full stop, so that a citation or a remark can follow. */
+  static String unended(String sentence) {
+    return sentence.replaceFirst("\\.$", "");
+  }
+
   /** Somebody's words with a final full stop, unless they have their own. */
   static String ended(String words) {
     return words.matches("(?s).*[.!?]") ? words : words + ".";

@@ -38,10 +38,11 @@ public enum Hazard {
   SENT_BEFORE_COMMIT(
       Harm.LOSS,
       "the message arrives before %s commits its data, or the commit fails",
-      "Write the message to an outbox in the same transaction. Sending after the commit also helps, but a crash in between then loses the message"),
+      "Write the message to an outbox in the same transaction"),
+  /** The words name no order, since a transaction that was not seen can move the commit. */
   SENT_AFTER_COMMIT(
       Harm.LOSS,
-      "%s stops between its commit and the send",
+      "the write of %s takes effect without its send",
       "Write the message to an outbox in the same transaction"),
   /** The same gap, where the authors have chosen the order on purpose. It is no risk. */
   SENT_BY_COMMIT_HOOK(

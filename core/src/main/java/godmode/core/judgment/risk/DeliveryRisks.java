@@ -121,10 +121,12 @@ final class DeliveryRisks {
   private static RiskText text(Seen occurrence) {
     DeliveryCause cause = occurrence.cause;
     String component = SharedPhrases.component(cause.component());
-    if (cause.hazard() == Hazard.SENT_BEFORE_COMMIT) {
-      return new RiskText(
-          component + " sends a message before it commits its own change (a dual write)",
-          "if the write then fails, the message is out although the change is not stored");
+    if (occurrence.kind == Kind.DUAL_WRITE) {
+      // The order of the calls does not establish when the write is committed.
+      String headline = "A write and a send are not atomic in %s (a dual write)";
+      String effect = "one can take effect without the other";
+      return new RiskText(headline.formatted(component), effect)
+          .orOfSeveral(headline.formatted(RiskText.NAMES), effect);
     }
     if (cause.hazard() == Hazard.NOT_DURABLE && occurrence.delivery.isBroadcast()) {
       return new RiskText(
@@ -137,9 +139,8 @@ final class DeliveryRisks {
           case FAILED_MESSAGE -> "it is neither delivered again nor kept";
           default -> cause.reason();
         };
-    String term = occurrence.kind == Kind.DUAL_WRITE ? " (a dual write)" : "";
     return switch (cause.hazard().harm()) {
-      case LOSS -> new RiskText("A message can be lost if " + cause.situation() + term, reason);
+      case LOSS -> new RiskText("A message can be lost if " + cause.situation(), reason);
       case REPEAT -> new RiskText("Work runs twice if " + cause.when());
       case HARMFUL_REPEAT ->
           new RiskText(

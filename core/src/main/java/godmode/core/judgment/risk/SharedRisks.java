@@ -52,7 +52,7 @@ final class SharedRisks {
         shared.get(0).headline().replace(RiskText.NAMES, names(risks)),
         shared.size() == 1 || cause.isEmpty()
             ? cause
-            : "for example, " + ImpactWords.naming(risks.get(0).component(), cause));
+            : "in the case of " + risks.get(0).component() + ", " + cause);
   }
 
   /** Whether a service can run twice differs, so each one's own condition becomes a step. */
@@ -77,11 +77,17 @@ final class SharedRisks {
 
   private static Fix fix(List<Risk> risks) {
     List<String> actions = addressed(risks, fix -> List.of(fix.action()));
-    int shownCount = String.join(" ", actions).length() <= ACTION_LENGTH_MAX ? actions.size() : 1;
-    List<String> steps = new ArrayList<>(actions.subList(shownCount, actions.size()));
-    String action =
-        String.join(" ", actions.subList(0, shownCount))
-            + (steps.isEmpty() ? "" : " Do likewise for the rest.");
+    List<List<Risk>> alike = Grouping.by(risks.stream(), it -> it.fix().action()).toList();
+    List<String> steps = new ArrayList<>();
+    String action;
+    if (alike.size() == 1) {
+      action = actions.get(0);
+    } else if (String.join(" ", actions).length() <= ACTION_LENGTH_MAX) {
+      action = String.join(" ", alike.stream().map(it -> actionFor(it, "")).toList());
+    } else {
+      action = actionFor(alike.get(0), "; the details differ for the rest");
+      steps.addAll(actions.subList(1, actions.size()));
+    }
     steps.addAll(addressed(risks, Fix::steps));
     return fix(risks, action, steps);
   }
@@ -98,6 +104,18 @@ final class SharedRisks {
         addressed(risks, Fix::alternatives),
         all(risks, it -> it.fix().changes()),
         List.of());
+  }
+
+  /** The common action of these risks, whose first sentence says for whom it is. */
+  private static String actionFor(List<Risk> risks, String remark) {
+    Fix fix = risks.get(0).fix();
+    String first = fix.firstSentence();
+    return "%s (for %s%s).%s"
+        .formatted(
+            first.replaceFirst("\\.$", ""),
+            names(risks),
+            remark,
+            fix.action().substring(first.length()));
   }
 
   /** Says each piece of advice once, and for whom it is unless it is for all. */

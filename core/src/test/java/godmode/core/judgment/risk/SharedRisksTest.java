@@ -65,8 +65,7 @@ class SharedRisksTest {
   void a_reason_of_one_component_is_not_claimed_for_all() {
     assertThat(
             join(risk("a", "it has no volume", MOUNT), risk("b", "it uses tmpfs", MOUNT)).message())
-        .isEqualTo(
-            "Each of a and b loses its data: for example, a is affected because it has no volume");
+        .isEqualTo("Each of a and b loses its data: in the case of a, it has no volume");
   }
 
   @Test
@@ -83,7 +82,7 @@ class SharedRisksTest {
     assertThat(fix)
         .isEqualTo(
             Fix.needsSteps(
-                "For a and d: Save. Do likewise for the rest.",
+                "Save (for a and d; the details differ for the rest).",
                 "For b: " + lengthy,
                 "For c: Mount a volume.",
                 "For c: Dump. Restore."));
