@@ -72,7 +72,7 @@ final class CellText {
   }
 
   private static String source(Cell cell) {
-    return !cell.isEstablished() && !cell.isDisputed()
+    return !cell.isEstablished()
         ? "a guess says"
         : switch (cell.author()) {
           case FILES -> "the files say";

@@ -177,7 +177,7 @@ class AgentAnswersTest {
   @Test
   void a_person_settles_a_dispute_between_the_files_and_an_agent() throws IOException {
     Session session = answering(ANSWER + ", web: {outcome: late, cites: 'app.rb:1'}");
-    assertThat(cell(session, "web").isEstablished()).isFalse();
+    assertThat(cell(session, "web").says(Outcome.STOPS)).isTrue();
     save(session);
     assertThat(shop.text("docs/shop-cap-analysis.md"))
         .containsSubsequence("| ? Which is right: \"stops\"", "or \"finishes late\" ([agent]");

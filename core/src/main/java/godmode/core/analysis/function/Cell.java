@@ -55,9 +55,10 @@ public record Cell(
         && (!isEstablished() || author == Author.AGENT || disagreesWith.isPresent());
   }
 
-  /** Whether an agent contradicts the files, so that neither counts until a person decides. */
+  /** Whether an agent contradicts the files, which still count until a person decides. */
   public boolean isDisputed() {
-    return !isEstablished() && disagreesWith.isPresent();
+    return author == Author.FILES
+        && disagreesWith.filter(it -> it.author == Author.AGENT).isPresent();
   }
 
   /** Whether some routes are known to stop, and it is unknown whether all do. */
@@ -65,20 +66,6 @@ public record Cell(
     return author == Author.FILES
         && says(Outcome.STOPS_IN_PART)
         && need.filter(it -> it.extent() == ComponentNeed.Extent.SOME_OR_ALL).isPresent();
-  }
-
-  Cell disputedBy(Cell other) {
-    return new Cell(
-        function,
-        component,
-        outcome,
-        Certainty.GUESSED,
-        author,
-        reason,
-        evidence,
-        note,
-        need,
-        Optional.of(other));
   }
 
   Cell against(Optional<Cell> other) {

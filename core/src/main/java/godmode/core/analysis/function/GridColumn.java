@@ -81,8 +81,9 @@ final class GridColumn {
         .filter(it -> implied.isEmpty() && !agrees(found, it.outcome()))
         .map(
             it ->
-                found.disputedBy(
-                    answered(component, DeclaredNeeds.Answer.of(it), Optional.empty())))
+                found.against(
+                    Optional.of(
+                        answered(component, DeclaredNeeds.Answer.of(it), Optional.empty()))))
         .orElseGet(() -> found.against(implied));
   }
 

@@ -36,10 +36,7 @@ public final class UserFunctions {
     }
     GridColumn column = new GridColumn(design, function);
     return function.with(
-        function
-            .answers()
-            .completedByAgent(
-                it -> !column.cell(it).isEstablished() && !column.cell(it).isDisputed()));
+        function.answers().completedByAgent(it -> !column.cell(it).isEstablished()));
   }
 
   /** All that the design record names, also those without members in this deployment. */
