@@ -51,8 +51,8 @@ class ReadmePageTest {
       covers: [catalog]
       without: {degraded: [redis], unaffected: [orders, rabbitmq]}
   pairs:
-    db and rabbitmq: {fact: an order, normally: lags, can-disagree: true, note: a failed send is not repeated, may-disagree: false}
-    db and redis: {fact: a price, normally: lags, can-disagree: false, note: entries expire, may-disagree: false}
+    db and rabbitmq: {fact: an order, cut-off: accepts, normally: lags, can-disagree: true, note: a failed send is not repeated, may-disagree: false}
+    db and redis: {fact: a price, cut-off: accepts, normally: lags, can-disagree: false, note: entries expire, may-disagree: false}
   """);
   }
 

@@ -119,7 +119,7 @@ final class MessagePairs {
   private static String harm(DeliveryCause cause) {
     return switch (cause.hazard()) {
       case REPEAT_DOES_HARM -> "a message can take effect twice";
-      case SENT_BEFORE_COMMIT -> "a message is sent before its data is committed";
+      case SENT_BEFORE_COMMIT -> "the write and the send are not atomic";
       default -> "a message can be lost if " + cause.situation();
     };
   }
