@@ -85,13 +85,13 @@ class PageLayoutTest {
   }
 
   @Test
-  void current_defects_are_listed_before_possible_losses() throws IOException {
+  void only_the_loss_of_all_data_is_listed_before_current_defects() throws IOException {
     assertThat(compose("localhost"))
         .containsSubsequence(
             "**`kafka` cannot be reached by other containers",
             "**Each of `orders` and `kafka` loses its data",
-            "1. **`kafka` cannot be reached",
-            "2. **Each of `orders` and `kafka` loses its data if its container is removed and recreated**: no persistent volume");
+            "2. **`kafka` cannot be reached",
+            "1. **Each of `orders` and `kafka` loses its data if its container is removed and recreated**: no persistent volume");
   }
 
   @Test
@@ -162,8 +162,8 @@ class PageLayoutTest {
   @Test
   void stores_that_one_fault_empties_share_a_fix() throws IOException {
     assertThat(compose("kafka"))
-        .containsOnlyOnce("Mount a named volume at /var/lib/postgresql/data.")
-        .contains("/var/lib/postgresql/data. For `kafka`: Mount a named volume");
+        .containsOnlyOnce("Mount a named volume at /var/lib/postgresql/data")
+        .contains("/var/lib/postgresql/data (for `orders`). Mount a named volume");
   }
 
   @Test
