@@ -88,10 +88,10 @@ class PageLayoutTest {
   void only_the_loss_of_all_data_is_listed_before_current_defects() throws IOException {
     assertThat(compose("localhost"))
         .containsSubsequence(
-            "**`kafka` cannot be reached by other containers",
             "**Each of `orders` and `kafka` loses its data",
-            "2. **`kafka` cannot be reached",
-            "1. **Each of `orders` and `kafka` loses its data if its container is removed and recreated**: no persistent volume");
+            "**`kafka` cannot be reached by other containers",
+            "1. **Each of `orders` and `kafka` loses its data if its container is removed and recreated**: no persistent volume",
+            "2. **`kafka` cannot be reached");
   }
 
   @Test
