@@ -208,4 +208,41 @@ class FirstScreenRunTest {
     assertThat(shop.command("failures").err())
         .contains("ledger: the Applications deploy several repositories");
   }
+
+  @Test
+  void an_unknown_protection_is_not_said_to_be_missing() throws Exception {
+    Repository shop =
+        new Repository(folder)
+            .with(
+                "main.tf",
+                """
+ variable "protected" {}
+ resource "aws_dynamodb_table" "carts" {
+   deletion_protection_enabled = var.protected
+   point_in_time_recovery { enabled = false }
+ }
+ """);
+
+    assertThat(shop.command("failures").out()).contains("switched off").doesNotContain("protects");
+  }
+
+  @Test
+  void the_replication_of_a_guessed_product_is_no_risk() throws Exception {
+    Repository shop =
+        new Repository(folder)
+            .with(
+                "ledger.yaml",
+                """
+ apiVersion: apps/v1
+ kind: Deployment
+ metadata: {name: ledger}
+ spec:
+   replicas: 2
+   template: {spec: {containers: [{name: a, image: "postgres:17", command: [/opt/begin.sh]}]}}
+ """);
+
+    assertThat(shop.command("failures").out())
+        .contains("Does ledger run")
+        .doesNotContain("replication");
+  }
 }

@@ -24,8 +24,8 @@ final class Lead {
   Stream<Statement> lines() {
     Stream<Statement> candidates =
         Stream.of(
-                context.totalLoss().stream().map(this::risk),
                 new PairTable(context).lead(),
+                context.totalLoss().stream().map(this::risk),
                 context.gaps().stream()
                     .filter(it -> it.kind() != Requirement.Kind.AGREEMENT)
                     .map(this::unmet),

@@ -179,7 +179,9 @@ final class RecoveryRisks {
         new RiskText(
             names(stores) + " may be impossible to restore",
             whyNoBackup(stores)
-                + (unprotected.size() < stores.size()
+                + (!stores.stream()
+                        .allMatch(
+                            it -> deletionWithoutSnapshot(it).filter(Fate::isCertain).isPresent())
                     ? ""
                     : ", and nothing protects "
                         + (stores.size() == 1 ? "it" : "them")

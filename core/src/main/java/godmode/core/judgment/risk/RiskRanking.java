@@ -134,7 +134,15 @@ final class RiskRanking {
    * Findings and backups depend on the product. The outcomes of faults have grounds of their own.
    */
   private boolean needsGuessedProduct(Risk risk) {
-    if (!risk.findings().isEmpty() && !risk.isOutageOfComponent()) {
+    // Whether several members replicate depends on the product, but one stops whatever it runs.
+    boolean hasSeveralMembers =
+        design
+            .cluster(risk.component())
+            .flatMap(it -> it.fact(Attributes.MEMBERS).value())
+            .filter(it -> it > 1)
+            .isPresent();
+    if (!risk.findings().isEmpty()
+        && (!risk.isOutageOfComponent() || (risk.is(RiskCause.Kind.OUTAGE) && hasSeveralMembers))) {
       return design
               .cluster(risk.component())
               .filter(
