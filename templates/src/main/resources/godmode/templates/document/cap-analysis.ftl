@@ -15,7 +15,7 @@ ${line?no_esc}
 
 <@p.picture it.mermaid/>
 
-A plain arrow means "is configured to use".<#if it.hasDashedArrows()> A dashed arrow is a guess.</#if>
+A solid arrow without a label means "is configured to use".<#if it.hasDashedArrows()> A dashed arrow is a guess.</#if>
 </#if>
 <#elseif section.lines?has_content>
 

@@ -227,7 +227,7 @@ class DocumentsTest {
         // A risk or a pair shows only a name of one word as code, and any other as plain text.
         .map(
             line ->
-                line.matches("(\\d+\\. \\*\\*|\\| the members of|- Is one fact).*")
+                line.matches("(\\d+\\. \\*\\*|\\| the members of|- Do(es)? ).*")
                     ? line.replaceAll("`[\\w.-]+`", "")
                     : line)
         .map(
