@@ -282,7 +282,8 @@ class PagePropertiesTest {
     if (cell.isAffected()
         && !cell.function().endsWith(cell.component())
         && grid.functions().stream().allMatch(UserFunction::isConfirmed)) {
-      assertThat(page.mermaid()).contains('"' + cell.component());
+      // A name opens its own box, or a line of a shared one.
+      assertThat(page.mermaid()).containsAnyOf('"' + cell.component(), "<br/>" + cell.component());
     }
     if (cell.says(Outcome.LOSES_WORK)) {
       assertThat(

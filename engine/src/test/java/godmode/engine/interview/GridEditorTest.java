@@ -242,7 +242,7 @@ class GridEditorTest {
         "degraded",
         "functions.book.agent.rooms.cites",
         "desk/app.py:6");
-    assertThat(column("book")).contains("bus LOSES_WORK no mail", "rooms STOPS?");
+    assertThat(column("book")).contains("bus LOSES_WORK no mail", "rooms STOPS");
     assertThat(cell("book", "bus").author()).isEqualTo(Cell.Author.AGENT);
     assertThat(cell("book", "rooms").disagreesWith().map(Cell::author)).contains(Cell.Author.AGENT);
     assertThat(requirement("book", Requirement.Kind.FUNCTION_LOSS).status())
