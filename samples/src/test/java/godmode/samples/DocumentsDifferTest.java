@@ -29,6 +29,11 @@ class DocumentsDifferTest {
           "These outcomes follow from the files and product defaults.",
           "A store can have more clients than are listed, and a row that names no data loss does"
               + " not rule it out.",
+          // the legends of the diagram and of the pairs
+          "A solid arrow without a label means \"is configured to use\".",
+          "answers early, for low latency.",
+          "refuses or waits, to keep the copies consistent.",
+          "stays available with one copy.",
           // how to run the experiments
           "Run them in a test environment first.",
           "`godmode distributed --also-write experiments` writes the script next to this document.",
