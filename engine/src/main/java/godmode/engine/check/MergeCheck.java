@@ -126,7 +126,8 @@ public record MergeCheck(
             failOn,
             previous,
             hiddenFingerprints,
-            advisoryFingerprints(session.config(), completeReview, dangers, development)),
+            advisoryFingerprints(
+                session.config(), completeReview, transitions, dangers, development)),
         changes.map(
             it -> it.withNotes(development.notes(unaccepted(findingsAboutChange, completeReview)))),
         transitions);
@@ -143,7 +144,11 @@ public record MergeCheck(
    * not break a pipeline, so these kinds of findings block only if the configuration opts in.
    */
   private static Set<String> advisoryFingerprints(
-      Config config, Review review, List<Finding> dangers, DevelopmentEnvironments development) {
+      Config config,
+      Review review,
+      Transitions transitions,
+      List<Finding> dangers,
+      DevelopmentEnvironments development) {
     // An opt-in source is a kind of fact that was added after the rules which read it.
     Stream<Finding> unenforced =
         review.findings().stream()
@@ -151,6 +156,10 @@ public record MergeCheck(
                 it ->
                     it.isOnlyInFoundDeployments()
                         || !config.enforced().containsAll(OptInSource.of(it, review.topology())));
+    Set<String> unenforcedDangers =
+        config.enforced().contains(OptInSource.CHANGES)
+            ? Set.of()
+            : ChangeFindings.optIn(transitions);
     // A dangerous change blocks only if the configuration has the key "transitions", and never in
     // development environments.
     Stream<Finding> tolerated =
@@ -158,6 +167,7 @@ public record MergeCheck(
             .filter(
                 danger ->
                     config.transitions().isEmpty()
+                        || unenforcedDangers.contains(danger.fingerprint())
                         || development.areForDevelopment(danger.environments()));
     return Stream.concat(unenforced, tolerated)
         .map(Finding::fingerprint)

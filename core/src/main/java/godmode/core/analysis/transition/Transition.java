@@ -10,6 +10,8 @@ import java.util.List;
  *
  * @param component its id after the change, or before it if it was removed
  * @param isCertain false if it depends on something that the files do not show
+ * @param isOptIn whether it blocks only with {@code enforce: [changes]}, because a release that
+ *     already wrote {@code transitions: error} did not know it
  * @param topic what changes, stable across runs: a field, a resource or {@code version}
  * @param values the names and the old and new state that tell it from others of its topic
  * @param message one sentence without a full stop
@@ -22,6 +24,7 @@ public record Transition(
     String component,
     Effect effect,
     boolean isCertain,
+    boolean isOptIn,
     String topic,
     List<?> values,
     String message,
@@ -50,6 +53,6 @@ public record Transition(
   private Transition with(
       Environment where, List<String> how, List<SourceLocation> at, List<SourceLocation> former) {
     return new Transition(
-        where, component, effect, isCertain, topic, values, message, how, at, former);
+        where, component, effect, isCertain, isOptIn, topic, values, message, how, at, former);
   }
 }

@@ -14,8 +14,21 @@ import java.util.stream.Stream;
  * @param subject the deployed container, workload or cloud resource that is judged
  * @param transitions receives the known effects of the change on the running system
  * @param unjudged receives the changes that may be dangerous, but cannot be judged from the files
+ * @param isOptIn whether the effects that are added block only if the configuration opts in
  */
-record Verdicts(Installation subject, List<Transition> transitions, List<UnjudgedChange> unjudged) {
+record Verdicts(
+    Installation subject,
+    List<Transition> transitions,
+    List<UnjudgedChange> unjudged,
+    boolean isOptIn) {
+  Verdicts(Installation subject, List<Transition> transitions, List<UnjudgedChange> unjudged) {
+    this(subject, transitions, unjudged, /* isOptIn= */ false);
+  }
+
+  /** A view of the same lists, for effects that are {@link Transition#isOptIn}. */
+  Verdicts optIn() {
+    return new Verdicts(subject, transitions, unjudged, /* isOptIn= */ true);
+  }
 
   /** The name of the installation in a sentence. */
   String name() {
@@ -59,6 +72,7 @@ record Verdicts(Installation subject, List<Transition> transitions, List<Unjudge
             subject.component(),
             effect,
             isCertain,
+            isOptIn,
             topic,
             values,
             message,

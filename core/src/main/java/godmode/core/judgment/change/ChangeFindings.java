@@ -15,6 +15,7 @@ import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.Severity;
 import godmode.core.judgment.review.SupportingFact;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,16 @@ public final class ChangeFindings {
         .filter(it -> it.get(0).effect().isDangerous())
         .map(it -> danger(it, severity))
         .toList();
+  }
+
+  /** The fingerprints of the dangers that block only with {@code enforce: [changes]}. */
+  public static Set<String> optIn(Transitions transitions) {
+    Set<String> fingerprints = new HashSet<>();
+    transitions.found().forEach(it -> fingerprints.add(fingerprint(it)));
+    transitions.grouped().stream()
+        .filter(alike -> !alike.stream().allMatch(Transition::isOptIn))
+        .forEach(alike -> fingerprints.remove(fingerprint(alike.get(0))));
+    return fingerprints;
   }
 
   /**

@@ -19,7 +19,9 @@ public enum OptInSource {
   LIMITS("findings that compare the limits at both ends of a connection"),
   CAPACITY(
       "findings that rest on App Service plans, spot capacity or instances with unknown names"),
-  NAMES("findings about services, stores and built folders whose names suggest something else");
+  NAMES("findings about services, stores and built folders whose names suggest something else"),
+  CHANGES(
+      "the newer kinds of dangerous changes, and those under an acceptance for an earlier change");
 
   /** The findings that rest on this source, as a noun phrase. */
   private final String findings;
