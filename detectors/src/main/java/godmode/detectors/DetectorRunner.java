@@ -143,7 +143,9 @@ public final class DetectorRunner {
             /* isAdvisory= */ problem.kind() == ProblemKind.STAND_IN_NAME
                 || problem.kind() == ProblemKind.UNUSABLE
                 || problem.kind() == ProblemKind.UNAPPLIED_PATCH,
-            /* isLeftOut= */ problem.kind() == ProblemKind.NOT_DEPLOYED),
+            /* isLeftOut= */ problem.kind() == ProblemKind.NOT_DEPLOYED,
+            /* isCode= */ false,
+            problem.kind().isMalformed()),
         at,
         READER,
         InferenceLevel.STATED,

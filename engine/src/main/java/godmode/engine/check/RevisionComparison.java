@@ -136,6 +136,7 @@ public record RevisionComparison(
                     .toList(),
                 SystemAnalysis.of(later)),
             Stream.concat(uncomparedSubmodules.stream(), unread.inputs().stream()).toList(),
+            unread.breaksInput(),
             List.of()),
         atChangedLines(ComparedDeployments.transitions(parts), requestedEnvironment, changedLines),
         currentReview.findings().stream()

@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  *
  * @param inputs the first unread input of each file
  * @param hidesStores whether the current revision has unread input that the earlier one could read
+ * @param breaksInput whether the change makes a file unreadable, or adds one with a syntax error
  */
-record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
+record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores, boolean breaksInput) {
   /** Files that give values to the modules and charts of their folder without being named. */
   private static final Pattern IMPLICIT_INPUT =
       Pattern.compile(".*\\.(tf|tofu|tfvars|hcl)(\\.json)?|values.*\\.ya?ml|\\.env");
@@ -75,7 +76,31 @@ record UnreadChanges(List<UnreadInput> inputs, boolean hidesStores) {
                         /* isDetail= */ false,
                         /* isAdvisory= */ false,
                         input.isLeftOut())));
-    return new UnreadChanges(List.copyOf(byFile.values()), hidesStores);
+    return new UnreadChanges(
+        List.copyOf(byFile.values()), hidesStores, breaksInput(before, after, previouslyUnread));
+  }
+
+  /** A reference to something unknown, such as a remote chart, breaks nothing by itself. */
+  private static boolean breaksInput(
+      Topology before, Topology after, Set<List<String>> previouslyUnread) {
+    Set<String> previouslyMalformed =
+        unread(before)
+            .filter(UnreadInput::isMalformed)
+            .map(it -> it.at().file())
+            .collect(Collectors.toSet());
+    Set<String> filesOfMissingComponents =
+        before.components().stream()
+            .filter(it -> after.component(it.id()).isEmpty())
+            .flatMap(it -> it.detectionSites().stream())
+            .map(it -> it.at().file())
+            .collect(Collectors.toSet());
+    return unread(after)
+        .filter(it -> !it.isLeftOut() && !previouslyUnread.contains(withoutLine(it)))
+        .anyMatch(
+            it ->
+                it.isMalformed()
+                    ? !previouslyMalformed.contains(it.at().file())
+                    : filesOfMissingComponents.contains(it.at().file()));
   }
 
   private static Stream<UnreadInput> unread(Topology topology) {

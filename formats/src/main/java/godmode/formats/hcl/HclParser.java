@@ -1,5 +1,6 @@
 package godmode.formats.hcl;
 
+import godmode.core.assembly.evidence.ProblemKind;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.ProblemSink;
 import godmode.formats.ReadProblem;
@@ -61,7 +62,7 @@ public final class HclParser {
       } catch (Cursor.SyntaxError e) {
         if (!isErrorReported) {
           String message = "invalid HCL (" + e.getMessage() + "); the enclosing block is skipped";
-          problems.accept(new ReadProblem(cursor.place(e.offset), message));
+          problems.accept(new ReadProblem(cursor.place(e.offset), message, ProblemKind.LOST_BLOCK));
         }
         isErrorReported = true;
         // Advance by at least one character, or the same error would repeat indefinitely.

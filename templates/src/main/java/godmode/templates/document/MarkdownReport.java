@@ -12,6 +12,7 @@ import godmode.core.judgment.review.Counterexample;
 import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.MergeGate;
 import godmode.core.judgment.review.Review;
+import godmode.core.judgment.review.UncheckedPart;
 import godmode.core.judgment.wording.ImpactWords;
 import godmode.core.judgment.wording.OutcomeLabel;
 import godmode.templates.CounterexampleLine;
@@ -21,6 +22,7 @@ import godmode.templates.SuggestedEdit;
 import godmode.templates.UntrustedTextEscaper;
 import godmode.templates.ValueFormat;
 import godmode.templates.failures.ChangeEntry;
+import godmode.templates.failures.ChangeRelevance;
 import godmode.templates.failures.ChangeReport;
 import godmode.templates.failures.FailureTable;
 import godmode.templates.failures.OutcomeReasons;
@@ -40,8 +42,9 @@ import java.util.stream.Stream;
 
 /**
  * Writes the comment on a pull request: the consequences of the change, then one line for each new
- * finding. The first line is a marker by which a bot finds its own comment again. Places are not
- * links, because a comment has no folder to which they could be relative.
+ * finding. The first line is a marker by which a bot finds its own comment again, and the last line
+ * tells it when no new comment is needed. Places are not links, because a comment has no folder to
+ * which they could be relative.
  */
 @AutoService(ReportWriter.class)
 public final class MarkdownReport implements ReportWriter {
@@ -60,6 +63,9 @@ public final class MarkdownReport implements ReportWriter {
 
   private static final int COUNTEREXAMPLE_LINES_MAX = 20;
 
+  /** action.yml looks for this line. */
+  private static final String NOTHING_TO_SAY = "<!-- godmode: nothing to say -->";
+
   @Override
   public String format() {
     return "markdown";
@@ -68,6 +74,10 @@ public final class MarkdownReport implements ReportWriter {
   @Override
   public void write(Review review, ReportRequest request, Appendable out) throws IOException {
     out.append(GithubCommentTruncator.truncate(new Comment(review, request).text()));
+    boolean isCheck = request.changes().isPresent() || request.asksFor(ReviewSection.VALIDATE);
+    if (isCheck && !ChangeRelevance.isWorthAComment(review, request)) {
+      out.append("\n" + NOTHING_TO_SAY + "\n");
+    }
   }
 
   /** One comment, while it is written. */
@@ -586,12 +596,11 @@ public final class MarkdownReport implements ReportWriter {
     }
 
     private void writeUnchecked() {
+      List<UncheckedPart> parts = ChangeRelevance.unchecked(review, request);
       writeCollapsedTable(
-          ValueFormat.count(review.unchecked().size(), "part") + " not checked",
+          ValueFormat.count(parts.size(), "part") + " not checked",
           List.of("part", "reason"),
-          review.unchecked().stream()
-              .map(unchecked -> List.of(unchecked.part(), unchecked.reason()))
-              .toList());
+          parts.stream().map(unchecked -> List.of(unchecked.part(), unchecked.reason())).toList());
     }
 
     private void writeCollapsedTable(String title, List<String> heads, List<List<String>> rows) {

@@ -11,6 +11,7 @@ import godmode.core.judgment.review.Verdict;
 import godmode.templates.Recommendations;
 import godmode.templates.RequirementRow;
 import godmode.templates.SectionView;
+import godmode.templates.failures.ChangeRelevance;
 import godmode.templates.failures.ChangeReport;
 import godmode.templates.failures.ReportedRisks;
 import godmode.templates.failures.ShownSystem;
@@ -184,7 +185,7 @@ public final class TextReport implements ReportWriter {
     }
     // The parts that could not be checked are the reason for this verdict.
     if (review.verdict() == Verdict.INCOMPLETE) {
-      UncheckedText.brief(review.unchecked(), text);
+      UncheckedText.brief(ChangeRelevance.unchecked(review, request), text);
     }
   }
 

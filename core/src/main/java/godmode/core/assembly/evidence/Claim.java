@@ -261,15 +261,21 @@ public sealed interface Claim {
    * @param isAdvisory whether only an opt-in analysis needs it, so that it fails no strict check
    * @param isLeftOut whether the file was skipped because it is certainly not deployed
    * @param isCode whether it is source code that routes or consumers may run
+   * @param isMalformed whether its text could not be parsed or rendered
    */
   record Unreadable(
-      String why, boolean isDetail, boolean isAdvisory, boolean isLeftOut, boolean isCode)
+      String why,
+      boolean isDetail,
+      boolean isAdvisory,
+      boolean isLeftOut,
+      boolean isCode,
+      boolean isMalformed)
       implements Claim {
     public static final String OVER_BUDGET =
         "following its calls takes more steps than the analysis allows";
 
     public Unreadable(String why, boolean isDetail, boolean isAdvisory, boolean isLeftOut) {
-      this(why, isDetail, isAdvisory, isLeftOut, /* isCode= */ false);
+      this(why, isDetail, isAdvisory, isLeftOut, /* isCode= */ false, /* isMalformed= */ false);
     }
 
     /** Source code that was not analyzed. It fails no check. */
@@ -279,7 +285,8 @@ public sealed interface Claim {
           /* isDetail= */ true,
           /* isAdvisory= */ true,
           /* isLeftOut= */ false,
-          /* isCode= */ true);
+          /* isCode= */ true,
+          /* isMalformed= */ false);
     }
 
     /** Something that fails a strict check. */

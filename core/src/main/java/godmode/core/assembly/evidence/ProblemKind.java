@@ -4,6 +4,8 @@ package godmode.core.assembly.evidence;
 public enum ProblemKind {
   /** A whole YAML document or object is missing, so what it may set is unknown. */
   LOST_DOCUMENT,
+  /** A block of HCL has a syntax error. */
+  LOST_BLOCK,
   /** A Helm template could not be rendered. */
   SKIPPED_TEMPLATE,
   /** Objects were skipped because their names contain a variable, which Flux may still fill in. */
@@ -16,5 +18,10 @@ public enum ProblemKind {
   STAND_IN_NAME,
   /** Applications were read without the patch of their set. This fails no strict check. */
   UNAPPLIED_PATCH,
-  OTHER
+  OTHER;
+
+  /** Whether the text could not be parsed or rendered, rather than naming something unknown. */
+  public boolean isMalformed() {
+    return this == LOST_DOCUMENT || this == LOST_BLOCK || this == SKIPPED_TEMPLATE;
+  }
 }

@@ -118,7 +118,8 @@ public final class TopologyAssembler {
                 unreadable.isDetail(),
                 unreadable.isAdvisory(),
                 unreadable.isLeftOut(),
-                unreadable.isCode());
+                unreadable.isCode(),
+                unreadable.isMalformed());
         // Of two applications with the same skipped file, the one that may run it decides.
         if (input.isCode()) {
           unreadInputs.remove(input);

@@ -13,6 +13,7 @@ import godmode.core.facts.fact.SourceLocation;
  * @param isLeftOut whether the file was skipped because it is certainly not deployed, so that
  *     nothing is hidden
  * @param isCode whether it is source code that routes or consumers may run
+ * @param isMalformed whether its text could not be parsed or rendered
  */
 public record UnreadInput(
     SourceLocation at,
@@ -20,11 +21,12 @@ public record UnreadInput(
     boolean isDetail,
     boolean isAdvisory,
     boolean isLeftOut,
-    boolean isCode)
+    boolean isCode,
+    boolean isMalformed)
     implements Comparable<UnreadInput> {
   public UnreadInput(
       SourceLocation at, String why, boolean isDetail, boolean isAdvisory, boolean isLeftOut) {
-    this(at, why, isDetail, isAdvisory, isLeftOut, /* isCode= */ false);
+    this(at, why, isDetail, isAdvisory, isLeftOut, /* isCode= */ false, /* isMalformed= */ false);
   }
 
   /** Something that fails a strict check. */
@@ -38,7 +40,8 @@ public record UnreadInput(
   }
 
   UnreadInput asAdvisory() {
-    return new UnreadInput(at, why, isDetail, /* isAdvisory= */ true, isLeftOut, isCode);
+    return new UnreadInput(
+        at, why, isDetail, /* isAdvisory= */ true, isLeftOut, isCode, isMalformed);
   }
 
   @Override

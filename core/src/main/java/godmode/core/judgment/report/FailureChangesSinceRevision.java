@@ -12,6 +12,7 @@ import java.util.List;
  * @param changes the worst first; the evidence of each starts with a changed line
  * @param system the new risks, and what users lose now, in each deployment that gets worse
  * @param unread what the change touches and cannot be read, one for each file
+ * @param breaksInput whether it makes a file unreadable, or adds one with a syntax error
  * @param notes sentences on why findings about the change are less severe than configured
  */
 public record FailureChangesSinceRevision(
@@ -19,6 +20,7 @@ public record FailureChangesSinceRevision(
     List<Change> changes,
     List<SystemChanges> system,
     List<UnreadInput> unread,
+    boolean breaksInput,
     List<String> notes) {
 
   public FailureChangesSinceRevision {
@@ -30,6 +32,7 @@ public record FailureChangesSinceRevision(
 
   /** The same changes with these notes. */
   public FailureChangesSinceRevision withNotes(List<String> newNotes) {
-    return new FailureChangesSinceRevision(revision, changes, system, unread, newNotes);
+    return new FailureChangesSinceRevision(
+        revision, changes, system, unread, breaksInput, newNotes);
   }
 }

@@ -29,12 +29,25 @@ import org.jspecify.annotations.Nullable;
  * @param newRisks the greatest first
  * @param sentences the other losses: weaker message delivery, new dependencies of functions, and
  *     faults that are no longer survived
+ * @param earlierComponents the ids of what the deployment had before the change
  */
 public record SystemChanges(
-    Environment environment, List<Risk> newRisks, List<Sentence> sentences) {
+    Environment environment,
+    List<Risk> newRisks,
+    List<Sentence> sentences,
+    Set<String> earlierComponents) {
   public SystemChanges {
     newRisks = List.copyOf(newRisks);
     sentences = List.copyOf(sentences);
+    earlierComponents = Set.copyOf(earlierComponents);
+  }
+
+  /**
+   * Whether a risk is new to a component that ran before, and does not just come with a new one.
+   */
+  public boolean getsWorseBy(Risk risk) {
+    return newRisks.contains(risk)
+        && risk.components().stream().anyMatch(earlierComponents::contains);
   }
 
   /**
@@ -100,7 +113,12 @@ public record SystemChanges(
                             lostTolerance(old, now, newRisks))
                         .flatMap(it -> it))
             .toList();
-    return new SystemChanges(now.environment(), newRisks, sentences);
+    Set<String> earlierComponents =
+        before.stream()
+            .flatMap(it -> it.graph().nodes().stream())
+            .map(RuleSubject::id)
+            .collect(Collectors.toSet());
+    return new SystemChanges(now.environment(), newRisks, sentences, earlierComponents);
   }
 
   /** Components can join or leave a shared entry, so each is compared on its own. */

@@ -52,6 +52,7 @@ public final class Detections {
             .replace(", isAdvisory=false", "")
             .replace(", isLeftOut=false", "")
             .replace(", isCode=false", "")
+            .replaceAll(", isMalformed=\\w+", "")
             .replace(", cause=UNREADABLE", "")
             .replaceAll("Optional\\[?([^],]*)]?", "$1");
     String inferred = evidence.directness() == InferenceLevel.INFERRED ? " (inferred)" : "";

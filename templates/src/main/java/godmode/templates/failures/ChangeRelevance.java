@@ -1,0 +1,64 @@
+package godmode.templates.failures;
+
+import godmode.core.judgment.change.ChangeTable;
+import godmode.core.judgment.change.Consequence;
+import godmode.core.judgment.report.FailureChangesSinceRevision;
+import godmode.core.judgment.report.ReportRequest;
+import godmode.core.judgment.review.Finding;
+import godmode.core.judgment.review.Review;
+import godmode.core.judgment.review.UncheckedPart;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which results of a review concern the author of a change. */
+public final class ChangeRelevance {
+  private ChangeRelevance() {}
+
+  /**
+   * Whether a pull request gets a comment. What is safe, better or known is not worth one, and
+   * neither is a chart or module that was merely not downloaded.
+   */
+  public static boolean isWorthAComment(Review review, ReportRequest request) {
+    return review.isDefective()
+        || !request.gate().newFindings(review.findings()).isEmpty()
+        || request.transitions().found().stream().anyMatch(it -> it.effect().isDangerous())
+        || !request.transitions().unjudged().isEmpty()
+        || request
+            .changes()
+            .filter(it -> it.breaksInput() || getsWorse(ChangeTable.of(review, request), it))
+            .isPresent();
+  }
+
+  private static boolean getsWorse(ChangeTable table, FailureChangesSinceRevision changes) {
+    return table.rows().stream()
+            .map(Consequence::kind)
+            .anyMatch(it -> it.isWorse() && it != Consequence.Kind.GUESSED_WORSE)
+        || table.risks().stream()
+            .anyMatch(risk -> changes.system().stream().anyMatch(it -> it.getsWorseBy(risk)));
+  }
+
+  /** The parts that were not checked. With {@code --since}, only those that the change touches. */
+  public static List<UncheckedPart> unchecked(Review review, ReportRequest request) {
+    if (request.changes().isEmpty()) {
+      return review.unchecked();
+    }
+    Set<String> files =
+        request.changes().get().unread().stream()
+            .map(it -> it.at().file())
+            .collect(Collectors.toSet());
+    Set<String> components =
+        Stream.concat(
+                ChangeTable.of(review, request).rows().stream().map(Consequence::component),
+                request.gate().newFindings(review.findings()).stream().map(Finding::component))
+            .collect(Collectors.toSet());
+    return review.unchecked().stream()
+        .filter(
+            part ->
+                part.name()
+                    .filter((part.subject().isEmpty() ? files : components)::contains)
+                    .isPresent())
+        .toList();
+  }
+}
