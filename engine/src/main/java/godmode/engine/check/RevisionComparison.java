@@ -138,7 +138,11 @@ public record RevisionComparison(
             Stream.concat(uncomparedSubmodules.stream(), unread.inputs().stream()).toList(),
             unread.breaksInput(),
             List.of()),
-        atChangedLines(ComparedDeployments.transitions(parts), requestedEnvironment, changedLines),
+        atChangedLines(
+            PublishedChartComparison.complete(
+                ComparedDeployments.transitions(parts), earlierSession, session, editedFiles),
+            requestedEnvironment,
+            changedLines),
         currentReview.findings().stream()
             .filter(finding -> finding.places().stream().anyMatch(changedLines::touches))
             .map(Finding::fingerprint)

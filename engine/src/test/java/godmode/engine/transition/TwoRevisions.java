@@ -7,6 +7,7 @@ import godmode.core.analysis.transition.Transitions;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.review.RunNotice;
 import godmode.engine.Engine;
+import godmode.engine.check.RevisionComparison;
 import godmode.engine.session.Session;
 import godmode.engine.session.SessionRequest;
 import java.io.IOException;
@@ -35,7 +36,22 @@ record TwoRevisions(Path folder) {
     return Transitions.between(revision(before), revision(after));
   }
 
+  /** The whole comparison that {@code --since} makes. */
+  RevisionComparison check(Map<String, String> before, Map<String, String> after) {
+    Session later = session(after);
+    try {
+      return RevisionComparison.of(later, later.review(), session(before), "main");
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
   Revision revision(Map<String, String> files) {
+    Review review = session(files).review();
+    return Revision.of(review.designs(), review.topology());
+  }
+
+  Session session(Map<String, String> files) {
     try {
       Path root = Files.createTempDirectory(folder, "revision").resolve("shop");
       Files.createDirectories(root);
@@ -44,9 +60,9 @@ record TwoRevisions(Path folder) {
         Files.writeString(root.resolve(file.getKey()), file.getValue());
       }
       SessionRequest request = SessionRequest.of(List.of(root), Clock.systemUTC());
-      Review review = new Session(ENGINE, request).review();
-      assertThat(review.notices()).noneMatch(RunNotice::defect);
-      return Revision.of(review.designs(), review.topology());
+      Session session = new Session(ENGINE, request);
+      assertThat(session.review().notices()).noneMatch(RunNotice::defect);
+      return session;
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

@@ -4,6 +4,7 @@ import godmode.core.assembly.evidence.Environment;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.upgrade.Effect;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * What applying a change does to one component of a running system.
@@ -48,6 +49,27 @@ public record Transition(
   /** The same transition with only these places of the new revision. */
   public Transition citing(List<SourceLocation> places) {
     return with(environment, steps, places, List.of());
+  }
+
+  /**
+   * The same transition for an installation that the files do not describe.
+   *
+   * @param assumption the start of the message: {@code with diskSize set, }
+   * @param inRepository replaces the places that exist only in the assumption
+   */
+  public Transition assuming(String assumption, UnaryOperator<SourceLocation> inRepository) {
+    return new Transition(
+        environment,
+        component,
+        effect,
+        isCertain,
+        /* isOptIn= */ true,
+        topic,
+        values,
+        assumption + message,
+        steps,
+        evidence.stream().map(inRepository).toList(),
+        formerEvidence.stream().map(inRepository).toList());
   }
 
   private Transition with(
