@@ -65,6 +65,7 @@ rules:
   - from: {version: '<18'}
     to: {version: '>=18', migrator: pgautoupgrade, mount: /var/lib/postgresql/data, pgdata: '-'}
     even-if-moved: true
+    opt-in: true
     effect: starts-empty
     message: '{new} starts empty with {storage} at /var/lib/postgresql/data; its earliest builds do not start'
     caution: The image converts the data only if the volume is mounted at /var/lib/postgresql.
@@ -141,6 +142,7 @@ rules:
     source: https://github.com/docker-library/postgres/issues/37
   - from: {version: '<10'}
     lowers: minor
+    opt-in: true
     effect: does-not-start
     certain: false
     message: '{new} does not start on the data in {storage} if {old} has written it'

@@ -138,14 +138,13 @@ final class UpgradeGuideParser {
       throw new IllegalArgumentException(
           "'" + entry.text("message") + "' has no procedure, caution or guide");
     }
+    UpgradeRule.Conditions conditions = conditions(entry);
+    Optional<UpgradeRule.Conditions> alwaysBlocked =
+        entry.optional("opt-in-unless", UpgradeGuideParser::conditions);
     return new UpgradeRule(
-        side(entry, "from"),
-        side(entry, "to"),
-        new VersionStep(
-            entry.constants(VersionStep.Part.class, "raises").stream().findFirst(),
-            entry.constants(VersionStep.Part.class, "lowers").stream().findFirst(),
-            entry.texts("skips").stream().map(Release::of).toList(),
-            entry.texts("lowers-below").stream().map(Release::of).toList()),
+        conditions.from(),
+        conditions.to(),
+        conditions.step(),
         entry.optionalText("changes"),
         entry.constants(UpgradeRule.Loss.class, "loses").stream().findFirst(),
         entry.optionalFlag("even-if-moved").orElse(false),
@@ -154,7 +153,20 @@ final class UpgradeGuideParser {
         effect.isPresent() ? entry.text("message") : "",
         guidance,
         entry.optionalFlag("for-one-member").orElse(false),
+        new UpgradeRule.OptIn(
+            entry.optionalFlag("opt-in").orElse(alwaysBlocked.isPresent()), alwaysBlocked),
         provenance(entry, /* canMakeSafe= */ effect.isEmpty()));
+  }
+
+  private static UpgradeRule.Conditions conditions(YamlSection entry) {
+    return new UpgradeRule.Conditions(
+        side(entry, "from"),
+        side(entry, "to"),
+        new VersionStep(
+            entry.constants(VersionStep.Part.class, "raises").stream().findFirst(),
+            entry.constants(VersionStep.Part.class, "lowers").stream().findFirst(),
+            entry.texts("skips").stream().map(Release::of).toList(),
+            entry.texts("lowers-below").stream().map(Release::of).toList()));
   }
 
   /** Parses the conditions on the server before ({@code from}) or after ({@code to}) a change. */

@@ -97,7 +97,7 @@ class ServerTransitionsTest {
         /var/lib/postgresql/data > /var/lib/postgresql | postgres:17 | postgres:19 | does-not-start
         /bitnami/postgresql | bitnami/postgresql:16.1.0 | bitnamilegacy/postgresql:16.4.0 |
         /bitnami/postgresql > /var/lib/postgresql/data | bitnami/postgresql:16 | postgres:16 | does-not-start?
-        /backup | postgres:14 | postgres:16 |
+        /backup | postgres:14 | postgres:16 | does-not-start
         """);
   }
 
@@ -270,7 +270,7 @@ class ServerTransitionsTest {
         /var/lib/postgresql > /var/lib/postgresql/data | postgres:16 | postgres:16 | starts-empty
         /pg | postgres:16 | postgres:16, environment: [PGDATA=/pg] | starts-empty
         /var/lib/rabbitmq | rabbitmq:3.13 | rabbitmq:3.13, hostname: mq | starts-empty
-        /kafka | apache/kafka:3.9.0 | apache/kafka:3.9.0, environment: [KAFKA_LOG_DIRS=/kafka] | starts-empty
+        /kafka | apache/kafka:3.9.0 | apache/kafka:3.9.0, environment: [KAFKA_LOG_DIRS=/kafka] | destroys
         /etcd > /etcd-data | quay.io/coreos/etcd:v3.5.9 | quay.io/coreos/etcd:v3.5.9 | not judged
         /var/lib/postgres > /var/lib/postgresql/data | postgres:latest | postgres:latest | starts-empty
         /backup | postgres:16 | postgres:latest |

@@ -46,16 +46,26 @@ record FirstVolume(Revision before, Revision after) {
         verdicts.cannotJudge(
             "its data moves to " + storage.label() + ", whose contents the files do not show", at);
       } else {
-        verdicts.add(
-            Effect.STARTS_EMPTY,
-            // Other members may fill an empty one, if they are not replaced at the same time.
-            /* isCertain= */ store.get().members().is(1),
-            /* topic= */ "data directory",
-            List.of(verdicts.name(), storage.label()),
-            "%s starts empty on %s, because its data is somewhere else so far"
-                .formatted(verdicts.name(), storage.label()),
-            List.of(),
-            List.of(at));
+        verdicts
+            .optIn()
+            .add(
+                old.server().filter(it -> it.has(Server.CONTAINER)).isPresent()
+                    ? Effect.DESTROYS
+                    : Effect.STARTS_EMPTY,
+                // Other members may fill an empty one, if they are not replaced at the same time.
+                /* isCertain= */ store.get().members().is(1),
+                /* topic= */ "data directory",
+                List.of(verdicts.name(), storage.label()),
+                "%s starts empty on %s, because its data is %s so far"
+                    .formatted(
+                        verdicts.name(),
+                        storage.label(),
+                        old.server()
+                            .flatMap(UndeclaredStorage::label)
+                            .map(it -> "in " + it)
+                            .orElse("somewhere else")),
+                List.of(),
+                List.of(at));
       }
     }
     Design design = before.deploymentOf(old.component(), old.environment()).orElseThrow();

@@ -45,7 +45,16 @@ final class InstallationMatching {
             installation ->
                 productKeys(installation, List.of(installation.source(), installation.at().file())))
         .byAny(installation -> productKeys(installation, installation.source()))
-        .byAny(InstallationMatching::mountKeys);
+        .byAny(InstallationMatching::mountKeys)
+        .byAny(InstallationMatching::volumelessKeys);
+  }
+
+  /** Returns the key of a store without declared storage; none for anything else. */
+  private static List<?> volumelessKeys(Installation installation) {
+    return installation.server().flatMap(UndeclaredStorage::label).stream()
+        .filter(unused -> installation.storage().isEmpty())
+        .map(it -> List.of(installation.product(), installation.source(), installation.at().file()))
+        .toList();
   }
 
   /**

@@ -6,6 +6,7 @@ import godmode.core.facts.resource.Server;
 import godmode.core.facts.upgrade.Release;
 import godmode.core.facts.upgrade.UpgradeRule;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -43,9 +44,19 @@ record ServerChange(Server before, Server after) {
     if (rule.topic().equals(Server.VERSION) && !changesWhatItTests(rule)) {
       return Truth.NO;
     }
+    return Collections.min(
+        List.of(meets(rule.conditions()), rule.changes().map(this::changes).orElse(Truth.YES)));
+  }
+
+  /** Whether the effect of a rule on this change blocks only if the configuration opts in. */
+  boolean needsOptIn(UpgradeRule rule) {
+    return rule.optIn().isNeeded()
+        && rule.optIn().unless().filter(it -> meets(it) == Truth.YES).isEmpty();
+  }
+
+  private Truth meets(UpgradeRule.Conditions rule) {
     List<Truth> conditions = new ArrayList<>();
     conditions.add(meetsVersions(rule));
-    rule.changes().map(this::changes).ifPresent(conditions::add);
     rule.from().facts().forEach((name, expected) -> conditions.add(has(before, name, expected)));
     rule.to()
         .facts()
@@ -163,7 +174,7 @@ record ServerChange(Server before, Server after) {
   }
 
   /** A tag such as {@code 7} stands for any release of its series, so both ends are tested. */
-  private Truth meetsVersions(UpgradeRule rule) {
+  private Truth meetsVersions(UpgradeRule.Conditions rule) {
     boolean isSameProgram = changes(Server.NAME) == Truth.NO;
     boolean isSameVersion = isSameProgram && changes(Server.VERSION) == Truth.NO;
     boolean comparesVersions =

@@ -56,6 +56,8 @@ final class ServerEffects {
           .ifPresentOrElse(
               steps -> verdicts.advise(Effect::isDangerous, steps),
               () -> verdicts.adviseFirst(stepsToPrepareFiles(change, current)));
+      confirmation(old, current, change, verdicts)
+          .ifPresent(step -> verdicts.advise(Effect.STARTS_EMPTY::equals, List.of(step)));
     }
     guideOf(change.after())
         .ifPresent(guide -> guide.removed().forEach(it -> judgeOptions(it, change, verdicts)));
@@ -79,23 +81,8 @@ final class ServerEffects {
       return Optional.of(
           List.of("Do not reuse the old files: another product wrote them.", export));
     }
-    List<UpgradeRule> refusals = new ArrayList<>();
-    Judgement judgement =
-        new Judgement(change, after.storeOf(current), "the old storage", verdicts);
-    for (List<UpgradeRule> rules : rulesByTopic(change).values()) {
-      judgement.decide(rules, refusals).ifPresent(refusals::add);
-    }
-    return refusals.stream()
-        .filter(rule -> rule.loses().isEmpty() && !rule.topic().equals(Server.FOLDER))
-        .filter(
-            rule ->
-                rule.effect()
-                    .filter(
-                        it ->
-                            it == Effect.DOES_NOT_START
-                                || (it.isDangerous() && rule.topic().equals(Server.VERSION)))
-                    .isPresent())
-        .findFirst()
+    Judgement judgement = onOldStorage(change, current, verdicts);
+    return refusal(judgement)
         .map(
             rule -> {
               Map<String, String> words =
@@ -120,6 +107,58 @@ final class ServerEffects {
   }
 
   /**
+   * The one step that is left if the change is what the procedure for unusable files asks for: the
+   * new server gets new storage, and the old storage stays.
+   */
+  private Optional<String> confirmation(
+      Installation old, Installation current, ServerChange change, Verdicts verdicts) {
+    boolean keepsOldData =
+        (!old.storage().isEmpty() || change.before().has(Server.ANONYMOUS_VOLUME))
+            && verdicts.transitions().stream()
+                .noneMatch(it -> it.effect() == Effect.DESTROYS || it.effect() == Effect.REJECTED);
+    boolean usesNewStorage =
+        current.storage().stream().anyMatch(it -> AbandonedStorage.same(it, old).isEmpty())
+            && !change.after().value(Server.FOLDER).equals(FieldValue.UNSET);
+    if (!keepsOldData || !usesNewStorage || !sharesGuide(change)) {
+      return Optional.empty();
+    }
+    Judgement judgement = onOldStorage(change, current, verdicts);
+    return refusal(judgement)
+        .filter(rule -> change.meets(rule) == Truth.YES && rule.step().skips().isEmpty())
+        .filter(rule -> !rule.guidance().procedures().isEmpty())
+        .filter(rule -> judgement.store().filter(it -> it.wasTried(rule)).isPresent())
+        .map(
+            rule ->
+                "Confirm that the data gets dumped while the old server still runs, and restored on the new one: %s."
+                    .formatted(
+                        rule.messageWith(
+                            judgement.placeholders(change.words(rule), verdicts.name()))));
+  }
+
+  private Judgement onOldStorage(ServerChange change, Installation current, Verdicts verdicts) {
+    return new Judgement(change, after.storeOf(current), "the old storage", verdicts);
+  }
+
+  /** The rule by which the new server may refuse the old files. */
+  private static Optional<UpgradeRule> refusal(Judgement judgement) {
+    List<UpgradeRule> refusals = new ArrayList<>();
+    for (List<UpgradeRule> rules : rulesByTopic(judgement.change()).values()) {
+      judgement.decide(rules, refusals).ifPresent(refusals::add);
+    }
+    return refusals.stream()
+        .filter(rule -> rule.loses().isEmpty() && !rule.topic().equals(Server.FOLDER))
+        .filter(
+            rule ->
+                rule.effect()
+                    .filter(
+                        it ->
+                            it == Effect.DOES_NOT_START
+                                || (it.isDangerous() && rule.topic().equals(Server.VERSION)))
+                    .isPresent())
+        .findFirst();
+  }
+
+  /**
    * What must happen before the old files are kept or copied, because new settings would destroy
    * them.
    */
@@ -138,6 +177,18 @@ final class ServerEffects {
     return guideOf(change.after()).map(UpgradeGuide::rules).orElse(List.of()).stream()
         .collect(
             Collectors.groupingBy(UpgradeRule::topic, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  /**
+   * Judges a server on data that it keeps without declared storage, such as an anonymous volume.
+   */
+  void judgeKeptData(Installation current, ServerChange change, String label, Verdicts verdicts) {
+    if (sharesGuide(change)) {
+      Map<String, List<UpgradeRule>> rulesByTopic = rulesByTopic(change);
+      rulesByTopic.remove(UpgradeRule.MEMBERS);
+      new Judgement(change, after.storeOf(current), label, verdicts)
+          .ofData(List.copyOf(rulesByTopic.values()));
+    }
   }
 
   private void judgeKeptStorage(
@@ -185,6 +236,7 @@ final class ServerEffects {
       List<UpgradeRule> undecidedRules = new ArrayList<>();
       // A move of the data directory is reported here unless a rule already deals with it.
       boolean isMoveExplained = false;
+      boolean isRefused = false;
       for (List<UpgradeRule> rules : rulesOfEachTopic) {
         Optional<UpgradeRule> decidingRule =
             decide(
@@ -199,9 +251,17 @@ final class ServerEffects {
           report(rule, change.words(rule), verdicts.name(), place(rule));
           // Every effect is dangerous except a mere interruption of writes.
           if (rule.effect().filter(Effect::isDangerous).isPresent()) {
-            return; // The server does not get far enough for another topic to matter.
+            // The server does not get far enough for another topic to matter, unless that one
+            // blocks where this one does not.
+            if (!change.needsOptIn(rule)) {
+              return;
+            }
+            isRefused = true;
           }
         }
+      }
+      if (isRefused) {
+        return;
       }
       if (isMoved == Truth.YES && !isMoveExplained) {
         reportMove();
@@ -354,14 +414,15 @@ final class ServerEffects {
       rule.effect()
           .ifPresent(
               effect ->
-                  verdicts.add(
-                      effect,
-                      rule.isCertain() && rule.provenance().verified(),
-                      rule.topic(),
-                      List.of(rule, rule.valuesFrom(placeholders)),
-                      rule.messageWith(placeholders),
-                      stepsOf(rule, placeholders, store),
-                      List.of(at)));
+                  (change.needsOptIn(rule) ? verdicts.optIn() : verdicts)
+                      .add(
+                          effect,
+                          rule.isCertain() && rule.provenance().verified(),
+                          rule.topic(),
+                          List.of(rule, rule.valuesFrom(placeholders)),
+                          rule.messageWith(placeholders),
+                          stepsOf(rule, placeholders, store),
+                          List.of(at)));
     }
   }
 
@@ -386,15 +447,18 @@ final class ServerEffects {
                     "some releases of " + server + " do not start with " + option.spelling(),
                     option.at());
               } else {
-                verdicts.add(
-                    Effect.DOES_NOT_START,
-                    removed.isCertain(),
-                    name,
-                    List.of(verdicts.name(), server, option.spelling()),
-                    "%s does not start, because %s no longer has the option %s"
-                        .formatted(verdicts.name(), server, option.spelling()),
-                    List.of("Remove the option, and look up its replacement in the release notes."),
-                    List.of(change.after().at(), option.at()));
+                verdicts
+                    .optIn()
+                    .add(
+                        Effect.DOES_NOT_START,
+                        removed.isCertain(),
+                        name,
+                        List.of(verdicts.name(), server, option.spelling()),
+                        "%s does not start, because %s no longer has the option %s"
+                            .formatted(verdicts.name(), server, option.spelling()),
+                        List.of(
+                            "Remove the option, and look up its replacement in the release notes."),
+                        List.of(change.after().at(), option.at()));
               }
             });
   }

@@ -87,6 +87,7 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
       }
       new FirstVolume(before, after).judge(pair.before(), pair.after(), verdicts);
       servers.judge(pair.before(), pair.after(), verdicts);
+      new UndeclaredStorage(before, servers).judge(pair.before(), pair.after(), verdicts);
       // The transitions of a pair count only if both sides are the same, comparable deployment.
       // Without transitions there is nothing to doubt.
       if (!pairTransitions.isEmpty() && getsFirstEnvironment(pair.before(), pair.after())) {

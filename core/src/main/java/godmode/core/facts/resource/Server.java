@@ -50,6 +50,15 @@ public record Server(String product, Map<String, Fact> facts, SourceLocation at)
   /** The paths at which the volumes with its data are mounted. */
   public static final String MOUNT = "mount";
 
+  /** The path of the anonymous volume that holds its data, and that the next container inherits. */
+  public static final String ANONYMOUS_VOLUME = "anonymous-volume";
+
+  /** The project whose next container inherits the {@link #ANONYMOUS_VOLUME}. */
+  public static final String PROJECT = "project";
+
+  /** Set if its data lies in the container itself. Another value means another container. */
+  public static final String CONTAINER = "container";
+
   /**
    * One thing that is known of a server.
    *
@@ -64,6 +73,17 @@ public record Server(String product, Map<String, Fact> facts, SourceLocation at)
   /** Returns the fact of that name; one that is not set is located at the server itself. */
   public Fact fact(String name) {
     return facts.getOrDefault(name, new Fact(name, FieldValue.UNSET, at));
+  }
+
+  public boolean has(String name) {
+    return !value(name).equals(FieldValue.UNSET);
+  }
+
+  /** The same server with another value of one fact. */
+  public Server with(String name, FieldValue value) {
+    Map<String, Fact> changed = new TreeMap<>(facts);
+    changed.put(name, new Fact(name, value, fact(name).at()));
+    return new Server(product, changed, at);
   }
 
   public FieldValue value(String name) {

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
  * @param message the description of the effect, with placeholders in braces
  * @param guidance the safe way to make the change, with placeholders
  * @param isForOneMember whether its procedure was run only on a single server
+ * @param optIn for which changes its effect blocks only if the configuration opts in
  * @param provenance the sources that confirm the rule
  */
 public record UpgradeRule(
@@ -37,6 +38,7 @@ public record UpgradeRule(
     String message,
     Guidance guidance,
     boolean isForOneMember,
+    OptIn optIn,
     SourceCitations provenance) {
 
   /** Matches a placeholder such as {@code {store}}. Group 1 is its name. */
@@ -53,6 +55,20 @@ public record UpgradeRule(
    *     text, {@code !} negates
    */
   public record Side(Optional<VersionRange> versions, Map<String, String> facts) {}
+
+  /** Conditions on both servers, and on the step from the old version to the new one. */
+  public record Conditions(Side from, Side to, VersionStep step) {}
+
+  /**
+   * Marks a rule that is newer, or wider, than a release whose configurations must keep passing.
+   *
+   * @param unless the changes that the release already blocked
+   */
+  public record OptIn(boolean isNeeded, Optional<Conditions> unless) {}
+
+  public Conditions conditions() {
+    return new Conditions(from, to, step);
+  }
 
   /** What a cluster loses with the members that are removed. */
   public enum Loss {

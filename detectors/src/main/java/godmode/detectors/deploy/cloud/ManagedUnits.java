@@ -176,6 +176,7 @@ public final class ManagedUnits implements Network {
         /* hasStableHostname= */ false,
         /* hostname= */ Optional.empty(),
         /* initContainers= */ List.of(),
+        /* definition= */ Optional.empty(),
         container.memoryLimit(),
         orchestration,
         sidecars);

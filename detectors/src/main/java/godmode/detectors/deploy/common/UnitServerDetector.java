@@ -180,6 +180,34 @@ public final class UnitServerDetector extends UnitDetector {
     } else if (candidateMounts.isEmpty() && !ImageDirectories.mayBeMoved(unit, unit.mounts())) {
       // No volume holds the directory, and nothing suggests that it is somewhere else.
       facts.put(Server.FOLDER, FieldValue.UNSET, unit.image().at());
+      unit.definition().ifPresent(it -> addUndeclaredStorage(unit, it, directory, path, facts));
+    }
+  }
+
+  /** Adds where Compose keeps data that is on no named volume and in no folder of the host. */
+  private static void addUndeclaredStorage(
+      DeployedUnit unit,
+      DeployedUnit.Definition definition,
+      DataDirectory directory,
+      String path,
+      ServerFacts facts) {
+    if (DataMounts.keepsNothingOnDisk(unit)) {
+      return;
+    }
+    Optional<String> innermost =
+        Stream.concat(unit.mounts().stream().map(Mount::path), Stream.of(directory.declared()))
+            .filter(it -> !it.isEmpty() && (path + "/").startsWith(it + "/"))
+            .max(Comparator.comparingInt(String::length));
+    if (innermost.isEmpty()) {
+      // Some of Bitnami's images declare a volume, which the table does not record.
+      if (!unit.image().repository().startsWith("bitnami")) {
+        facts.put(Server.CONTAINER, definition.contents(), unit.image().at());
+      }
+    } else if (unit.mounts().stream()
+        .filter(it -> it.path().equals(innermost.get()))
+        .allMatch(it -> it.kind() == Mount.Kind.VOLUME && it.source().isEmpty())) {
+      facts.put(Server.ANONYMOUS_VOLUME, FieldValue.of(innermost.get()), unit.image().at());
+      facts.put(Server.PROJECT, FieldValue.of(definition.project()), unit.at());
     }
   }
 

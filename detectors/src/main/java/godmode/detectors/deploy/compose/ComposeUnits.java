@@ -1,6 +1,7 @@
 package godmode.detectors.deploy.compose;
 
 import godmode.core.facts.catalog.TechnologyLookup;
+import godmode.core.facts.vocabulary.Orchestrator;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.Modules;
 import godmode.detectors.deploy.unit.AddressedHost;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -102,6 +104,9 @@ public final class ComposeUnits {
         service.hostname().flatMap(ConfigNode::text).isPresent() || isOnHost(container),
         service.hostname(),
         /* initContainers= */ List.of(),
+        Optional.of(orchestration)
+            .filter(it -> it.orchestrator() == Orchestrator.COMPOSE)
+            .map(it -> ComposeDefinitions.of(service, variables, project.files())),
         Stream.of("deploy.resources.limits.memory", "mem_limit")
             .flatMap(path -> service.tree().get(path).stream())
             .flatMap(limit -> MemorySizes.limit(limit.written(), limit.place()).stream())

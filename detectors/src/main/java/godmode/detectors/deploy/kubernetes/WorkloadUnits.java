@@ -125,6 +125,7 @@ public final class WorkloadUnits {
         /* hasStableHostname= */ isStatefulSet(workload),
         PodSpecs.of(object).flatMap(pod -> pod.at("hostname")),
         initContainers(object),
+        /* definition= */ Optional.empty(),
         container
             .get("resources.limits.memory")
             .flatMap(limit -> MemorySizes.limit(limit.written(), limit.place())),

@@ -26,12 +26,7 @@ public final class DataMounts {
     if (!unit.product().isStateful()) {
       return unit.dataMount().filter(Mount::isDurable).stream().toList();
     }
-    boolean isInMemory =
-        unit.technology()
-            .flatMap(it -> StorageKindResolver.inMemory(it, unit.settings(), unit.at()))
-            .isPresent();
-    // A store that keeps its data in memory or in object storage has none on its mounts.
-    if (isInMemory || StorageKindResolver.isInObjectStore(unit.settings())) {
+    if (keepsNothingOnDisk(unit)) {
       return List.of();
     }
     List<Mount> durableMounts = unit.mounts().stream().filter(Mount::isDurable).toList();
@@ -50,6 +45,14 @@ public final class DataMounts {
         .filter(mount -> mount.isDurable() || mount.kind() == Mount.Kind.UNREADABLE)
         .filter(mount -> mount.mayHoldStoreData() && isLikelyForData(mount))
         .toList();
+  }
+
+  /** Whether a store keeps its data in memory or in object storage. */
+  public static boolean keepsNothingOnDisk(DeployedUnit unit) {
+    return unit.technology()
+            .flatMap(it -> StorageKindResolver.inMemory(it, unit.settings(), unit.at()))
+            .isPresent()
+        || StorageKindResolver.isInObjectStore(unit.settings());
   }
 
   /** Bind mounts and memory have many other uses, so their path must say that they hold data. */

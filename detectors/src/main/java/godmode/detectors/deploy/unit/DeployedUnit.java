@@ -4,6 +4,7 @@ import godmode.core.assembly.evidence.Evidence;
 import godmode.core.assembly.evidence.ObservedValue;
 import godmode.core.facts.catalog.Technology;
 import godmode.core.facts.fact.SourceLocation;
+import godmode.core.facts.resource.FieldValue;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.Orchestrator;
 import godmode.detectors.server.role.ContainerProduct;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * @param hasStableHostname whether an instance keeps its host name when it is replaced
  * @param hostname the host name that the files give it
  * @param initContainers the image and command of each container that runs before it starts
+ * @param definition what decides whether Compose keeps its container; empty on other platforms
  * @param memoryLimit of one instance, in MiB
  * @param orchestration how the platform runs it: its number of instances, placement, updates and
  *     probes
@@ -65,6 +67,7 @@ public record DeployedUnit(
     boolean hasStableHostname,
     Optional<ConfigNode> hostname,
     List<String> initContainers,
+    Optional<Definition> definition,
     Optional<ObservedValue<Integer>> memoryLimit,
     Orchestration orchestration,
     List<DeployedUnit> sidecars) {
@@ -100,6 +103,14 @@ public record DeployedUnit(
       return hasRegistry ? name.substring(slash + 1) : name;
     }
   }
+
+  /**
+   * What a container is created from.
+   *
+   * @param project the name of its project; empty if the files do not show it
+   * @param contents differs if the container has to be created again
+   */
+  public record Definition(String project, FieldValue contents) {}
 
   /** Entry point and arguments; no words if the image decides what is started. */
   public record Command(List<String> words, SourceLocation at) {
@@ -160,6 +171,7 @@ public record DeployedUnit(
         /* hasStableHostname= */ false,
         /* hostname= */ Optional.empty(),
         /* initContainers= */ List.of(),
+        /* definition= */ Optional.empty(),
         /* memoryLimit= */ Optional.empty(),
         orchestration,
         /* sidecars= */ List.of());
