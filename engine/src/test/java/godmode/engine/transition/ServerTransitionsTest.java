@@ -47,6 +47,22 @@ class ServerTransitionsTest {
         .allSatisfy(it -> assertThat(it.message() + it.steps()).doesNotContain("{", "  "));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/usr/share/elasticsearch/data, elasticsearch:8.14.1, elasticsearch:8.13.0, false",
+    "/usr/share/elasticsearch/data, elasticsearch:8.14.1, elasticsearch:8.14.0, true",
+    "/var/lib/mysql, mysql:8.4.3, mysql:8.0.30, false",
+    "/var/lib/mysql, mysql:8.0.33, mysql:8.0.30, true",
+    "/backup, postgres:14, postgres:16, true"
+  })
+  void only_a_danger_that_the_first_release_knew_blocks_without_an_opt_in(
+      String path, String before, String after, boolean isOptIn) {
+    List<String[]> rows = List.<String[]>of(new String[] {path, before, after});
+    assertThat(new TwoRevisions(folder).compare(compose(rows, 1), compose(rows, 2)).found())
+        .extracting(Transition::isOptIn)
+        .containsExactly(isOptIn);
+  }
+
   /** Numbered services could be taken for the members of one cluster. */
   private static String name(int row) {
     return "store" + (char) ('a' + row / 26) + (char) ('a' + row % 26);
