@@ -2,7 +2,7 @@ guide: https://www.postgresql.org/docs/current/upgrading.html
 checked: {PostgreSQL: '>=9 <=18'}
 source: repo:docker-library/docs@c4a9ba414:postgres/content.md
 images:
-  - {image: '.*', says: {name: PostgreSQL}}
+  - {image: '.*', says: {name: PostgreSQL, series-length: '1'}}
   # Images with extensions have a version of their own, and name that of the server after "pg".
   - {image: '.*:(?:.*[-_])?p?pg{version}(?:[-_].*)?', says: {version: $1}}
   - {image: '.*/crunchy-postgres(?:-gis)?:[a-z]+\d*-{version}(?:-.*)?', says: {version: $1}}

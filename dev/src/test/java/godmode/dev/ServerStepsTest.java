@@ -54,7 +54,8 @@ class ServerStepsTest {
     // RabbitMQ supports no downgrade, so godmode warns that it may fail. This one worked.
     assertThat(wrong)
         .containsExactly("rabbitmq-server-4.1.3 to rabbitmq-server-3.13.7: does-not-start");
-    assertThat(transitions.unjudged()).isEmpty();
+    // The upgrade rules decide every step. People still check each that is no patch release.
+    assertThat(transitions.unjudged()).allMatch(it -> it.why().startsWith("its image changes"));
     assertThat(rows).hasSizeGreaterThanOrEqualTo(12);
     assertThat(rows)
         .filteredOn(row -> row.get("answer").equals(ServerSteps.SAFE))

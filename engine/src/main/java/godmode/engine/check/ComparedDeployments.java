@@ -90,6 +90,7 @@ record ComparedDeployments(Revision before, Revision after) {
         parts.stream().map(it -> Transitions.between(it.before, it.after)).toList();
     return new Transitions(
         all.stream().flatMap(it -> it.found().stream()).toList(),
-        all.stream().flatMap(it -> it.unjudged().stream()).toList());
+        all.stream().flatMap(it -> it.unjudged().stream()).toList(),
+        all.stream().flatMap(it -> it.safe().stream()).toList());
   }
 }

@@ -241,7 +241,8 @@ public record RevisionComparison(
             .filter(it -> isWanted.test(it.environment()))
             .map(it -> it.citing(lines.changedFirstOfBoth(it.evidence(), it.formerEvidence())))
             .toList(),
-        transitions.unjudged().stream().filter(it -> isWanted.test(it.environment())).toList());
+        transitions.unjudged().stream().filter(it -> isWanted.test(it.environment())).toList(),
+        transitions.safe().stream().filter(it -> isWanted.test(it.environment())).toList());
   }
 
   /**

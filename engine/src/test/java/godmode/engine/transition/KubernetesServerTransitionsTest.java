@@ -24,7 +24,7 @@ class KubernetesServerTransitionsTest {
             Stream.concat(
                     transitions.found().stream()
                         .map(it -> it.effect().word() + (it.isCertain() ? "" : "?")),
-                    transitions.unjudged().stream().map(it -> "not judged"))
+                    transitions.unjudged().stream().map(TwoRevisions::word))
                 .collect(Collectors.joining(", ")))
         .as("%s", transitions)
         .isEqualTo(expected);
@@ -102,15 +102,15 @@ class KubernetesServerTransitionsTest {
           """
           postgresql | 15.5.38 | "" | 16.0.1 | "" | does-not-start
           postgresql | 15.x.x  | "" | ^16.2  | "" | does-not-start
-          postgresql | 14.3.3  | "" | 15.5.0 | "" | ""
-          postgresql | 15.5.38 | "" | 16.0.1 | image: {tag: 16.4.0-debian-12-r9} | ""
+          postgresql | 14.3.3  | "" | 15.5.0 | "" | update
+          postgresql | 15.5.38 | "" | 16.0.1 | image: {tag: 16.4.0-debian-12-r9} | update, not judged
           postgresql | 16.0.1  | image: {tag: 15.8.0} | 16.0.1 | "" | does-not-start
           postgresql | 16.0.1  | "" | 16.0.1 | image: {repository: bitnamilegacy/postgresql} | ""
           postgresql | 15.5.38 | primary: {persistence: {enabled: false}} | 16.0.1 | primary: {persistence: {enabled: false}} | ""
           postgresql | 18.1.1  | "" | 18.1.2 | "" | ""
           postgresql | 16.7.0  | "" | 18.1.2 | "" | not judged
           mongodb    | 13.6.0  | "" | 16.0.0 | "" | does-not-start
-          mongodb    | 15.6.0  | "" | 16.0.0 | "" | ""
+          mongodb    | 15.6.0  | "" | 16.0.0 | "" | update
           rabbitmq   | 15.0.0  | replicaCount: 3 | 15.0.0 | replicaCount: 1 | does-not-start?
           etcd       | 11.1.0  | replicaCount: 3 | 11.1.0 | replicaCount: 1 | ""
           """)
@@ -126,9 +126,9 @@ class KubernetesServerTransitionsTest {
       textBlock =
           """
           postgresql.cnpg.io/v1 | Cluster | instances: 3, storage: {size: 1Gi}, imageName: 'ghcr.io/cloudnative-pg/postgresql:%s' | 16.3-1 | 16.4-2 | ""
-          postgresql.cnpg.io/v1 | Cluster | instances: 3, storage: {size: 1Gi}, imageName: 'ghcr.io/cloudnative-pg/postgresql:%s' | 16.4 | 17.2 | interrupts
+          postgresql.cnpg.io/v1 | Cluster | instances: 3, storage: {size: 1Gi}, imageName: 'ghcr.io/cloudnative-pg/postgresql:%s' | 16.4 | 17.2 | interrupts, update
           postgresql.cnpg.io/v1 | Cluster | instances: 3, storage: {size: 1Gi}, imageCatalogRef: {name: all, major: %s} | 17 | 16 | rejected?
-          acid.zalan.do/v1 | postgresql | numberOfInstances: 2, volume: {size: 1Gi}, postgresql: {version: '%s'} | 15 | 17 | ""
+          acid.zalan.do/v1 | postgresql | numberOfInstances: 2, volume: {size: 1Gi}, postgresql: {version: '%s'} | 15 | 17 | update
           postgres-operator.crunchydata.com/v1beta1 | PostgresCluster | instances: [{name: a, dataVolumeClaimSpec: {}}], postgresVersion: %s | 15 | 16 | does-not-start?
           elasticsearch.k8s.elastic.co/v1 | Elasticsearch | nodeSets: [{name: all, count: 3}], version: %s | 8.15.1 | 8.15.0 | rejected
           elasticsearch.k8s.elastic.co/v1 | Elasticsearch | version: 8.15.1, nodeSets: [{name: all, count: %s}] | 3 | 1 | ""

@@ -210,7 +210,9 @@ class KubernetesTransitionsTest {
         .containsExactly(
             "starts-empty: wiki starts empty after changing the subPath for /srv/uploads"
                 + " within the claim pages from / to /new: its files stay in the former folder");
-    assertThat(edit(both, "/srv/uploads", "/srv/files")).isEmpty();
+    assertThat(edit(both, "/srv/uploads", "/srv/files"))
+        .containsExactly(
+            "not judged: it mounts /srv/files and no longer /srv/uploads, so it may not find its data; check where it keeps that");
   }
 
   @Test

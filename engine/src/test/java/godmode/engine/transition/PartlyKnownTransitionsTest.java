@@ -79,7 +79,9 @@ class PartlyKnownTransitionsTest {
                 "app.yaml",
                 application.formatted("distributed", "2022.3.17"),
                 application.formatted("distributed", "2023.3.20")))
-        .isEmpty();
+        .singleElement()
+        .asString()
+        .startsWith("not judged: its image changes from 2022.3.17 to 2023.3.20,");
   }
 
   @Test

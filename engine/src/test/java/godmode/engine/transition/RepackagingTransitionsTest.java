@@ -61,7 +61,7 @@ class RepackagingTransitionsTest {
   @ParameterizedTest
   @CsvSource({
     "centos/postgresql-12-centos7:1, centos/postgresql-13-centos7:1, does-not-start",
-    "centos/postgresql-13-centos7:1, centos/postgresql-13-centos7:2, ''",
+    "centos/postgresql-13-centos7:1, centos/postgresql-13-centos7:2, not judged",
     "registry.example.org/postgres:16-11-02, registry.example.org/postgres:17-01-15, not judged"
   })
   void the_name_of_an_image_can_show_the_version_and_a_date_does_not(
@@ -118,7 +118,10 @@ class RepackagingTransitionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE, does-not-start", "MEILI_UPGRADE_DB, ''"})
+  @CsvSource({
+    "MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE, does-not-start",
+    "MEILI_UPGRADE_DB, not judged"
+  })
   void meilisearch_ignores_the_former_name_of_its_upgrade_option(String option, String expected) {
     String file =
         "services: {index: {image: 'getmeili/meilisearch:v%s', volumes: ['./d:/meili_data'],"

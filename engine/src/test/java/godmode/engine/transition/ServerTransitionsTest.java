@@ -22,7 +22,8 @@ class ServerTransitionsTest {
 
   /**
    * Compares two Compose files with one service for each row. A row has the path of the volume, the
-   * old and the new service, and the result, in which {@code ?} marks an uncertain effect.
+   * old and the new service, and the result, in which {@code ?} marks an uncertain effect. An
+   * {@code update} is one to check, although no rule objects to it.
    */
   private void check(String table) {
     List<String[]> rows = table.lines().map(line -> line.split("\\s*\\|\\s*", -1)).toList();
@@ -36,7 +37,7 @@ class ServerTransitionsTest {
           .forEach(it -> results.add(it.effect().word() + (it.isCertain() ? "" : "?")));
       transitions.unjudged().stream()
           .filter(it -> it.component().equals(name))
-          .forEach(it -> results.add("not judged"));
+          .forEach(it -> results.add(TwoRevisions.word(it)));
       if (!String.join(", ", results).equals(rows.get(i)[3])) {
         wrong.add(String.join(" | ", rows.get(i)) + " gives " + results);
       }
@@ -93,18 +94,18 @@ class ServerTransitionsTest {
         /var/lib/postgresql/data | postgres:14-alpine | postgres:16-alpine | does-not-start
         /var/lib/postgresql/data | postgres:9.5 | postgres:9.6 | does-not-start
         /var/lib/postgresql/data | postgres:16 | postgres:14 | does-not-start?
-        /var/lib/postgresql/data | postgis/postgis:15-3.3 | postgis/postgis:15-3.5 |
+        /var/lib/postgresql/data | postgis/postgis:15-3.3 | postgis/postgis:15-3.5 | update
         /var/lib/postgresql/data | postgis/postgis:15-3.4 | postgis/postgis:16-3.4 | does-not-start
-        /var/lib/postgresql/data | timescale/timescaledb:2.9.0-pg14 | timescale/timescaledb:2.14.1-pg14 |
+        /var/lib/postgresql/data | timescale/timescaledb:2.9.0-pg14 | timescale/timescaledb:2.14.1-pg14 | update
         /var/lib/postgresql/data | timescale/timescaledb:latest-pg14 | timescale/timescaledb:latest-pg15 | does-not-start
-        /var/lib/postgresql/data | postgres:16 | pgvector/pgvector:0.8.0-pg16 |
+        /var/lib/postgresql/data | postgres:16 | pgvector/pgvector:0.8.0-pg16 | update
         /var/lib/postgresql/data | tensorchord/pgvecto-rs:pg14-v0.2.0 | tensorchord/pgvecto-rs:pg16-v0.2.0 | does-not-start
         /var/lib/postgresql/data | ankane/pgvector:v0.4.1 | ankane/pgvector:v0.5.1 | not judged
         /var/lib/postgresql/data | postgres:14-alpine | pgautoupgrade/pgautoupgrade:17-alpine |
         /var/lib/postgresql/data | postgres:16-alpine | pgautoupgrade/pgautoupgrade:17-alpine, environment: [PGDATA=/var/lib/postgresql/data/new] | starts-empty
-        /var/lib/postgresql/data | postgres:16 | postgres:16-alpine | interrupts?
-        /var/lib/postgresql/data | postgres:16-bookworm | postgres:16-trixie | interrupts?
-        /var/lib/postgresql/data | postgres:16 | postgres:16-bookworm |
+        /var/lib/postgresql/data | postgres:16 | postgres:16-alpine | interrupts?, update
+        /var/lib/postgresql/data | postgres:16-bookworm | postgres:16-trixie | interrupts?, update
+        /var/lib/postgresql/data | postgres:16 | postgres:16-bookworm | update
         /var/lib/postgresql/data | postgres:17 | postgres:18 | does-not-start
         /var/lib/postgresql/data > /var/lib/postgresql | postgres:17 | postgres:18 | does-not-start
         /var/lib/postgresql | postgres:18.0 | postgres:18.1 |
@@ -122,7 +123,7 @@ class ServerTransitionsTest {
     check(
         """
         /var/lib/postgresql/data | postgres:latest | postgres |
-        /var/lib/postgresql/data | postgres:${PG} | postgres:${PG}, user: '999' |
+        /var/lib/postgresql/data | postgres:${PG} | postgres:${PG}, user: '999' | not judged
         /var/lib/postgresql/data | postgres:15 | postgres:${PG} | not judged
         /var/lib/postgresql/data | postgres:latest | postgres:16 | not judged
         /var/lib/postgresql/data | postgres@sha256:0a | postgres@sha256:0b | not judged
@@ -133,7 +134,7 @@ class ServerTransitionsTest {
         /var/lib/kafka/data | confluentinc/cp-kafka, env_file: absent.env | confluentinc/cp-kafka, env_file: absent.env |
         /data | redis:7-alpine | valkey/valkey:8-alpine | not judged
         /data | valkey/valkey:9.2 | valkey/valkey:9.1 | does-not-start?
-        /data | redis:7-alpine | redis:8-alpine |
+        /data | redis:7-alpine | redis:8-alpine | update
         /data/db | mongo:7 | mongo:8 | not judged
         /data/db | mongo:5 | mongo:8 | does-not-start
         """);
@@ -143,40 +144,40 @@ class ServerTransitionsTest {
   void other_products_have_their_own_allowed_steps() {
     check(
         """
-        /var/lib/mysql | mysql:5.7 | mysql:8.0 |
+        /var/lib/mysql | mysql:5.7 | mysql:8.0 | update
         /var/lib/mysql | mysql:5.7 | mysql:8.4 | does-not-start
-        /var/lib/mysql | mysql:5.7 | mariadb:10.5 |
+        /var/lib/mysql | mysql:5.7 | mariadb:10.5 | update
         /var/lib/mysql | mysql:8.0 | mariadb:11.4 | does-not-start
-        /var/lib/mysql | mariadb:10.5 | mariadb:11.4 |
+        /var/lib/mysql | mariadb:10.5 | mariadb:11.4 | update
         /var/lib/mysql | mariadb:11.4 | mariadb:10.11 | does-not-start?
-        /usr/share/elasticsearch/data | elasticsearch:7.17.3 | elasticsearch:8.11.0 |
+        /usr/share/elasticsearch/data | elasticsearch:7.17.3 | elasticsearch:8.11.0 | update
         /usr/share/elasticsearch/data | elasticsearch:7.10.2 | elasticsearch:8.11.0 | does-not-start
-        /usr/share/elasticsearch/data | elasticsearch:8.18.1 | elasticsearch:9.0.2 |
+        /usr/share/elasticsearch/data | elasticsearch:8.18.1 | elasticsearch:9.0.2 | update
         /usr/share/elasticsearch/data | elasticsearch:8.18.1 | elasticsearch:9.1.0 | does-not-start
-        /usr/share/opensearch/data | opensearchproject/opensearch:2.19.1 | opensearchproject/opensearch:3.1.0 |
+        /usr/share/opensearch/data | opensearchproject/opensearch:2.19.1 | opensearchproject/opensearch:3.1.0 | update
         /usr/share/opensearch/data | opensearchproject/opensearch:1.3.0 | opensearchproject/opensearch:3.1.0 | does-not-start
         /etcd-data | quay.io/coreos/etcd:v3.5.9 | quay.io/coreos/etcd:v3.5.21 |
         /etcd-data | quay.io/coreos/etcd:v3.4.9 | quay.io/coreos/etcd:v3.6.1 | does-not-start?
         /var/lib/cassandra | cassandra:3.11 | cassandra:4.1 | does-not-start
-        /var/lib/cassandra | cassandra:4.1 | cassandra:5.0 |
-        /var/lib/clickhouse | clickhouse/clickhouse-server:23.8.1.2 | clickhouse/clickhouse-server:25.3-alpine |
+        /var/lib/cassandra | cassandra:4.1 | cassandra:5.0 | update
+        /var/lib/clickhouse | clickhouse/clickhouse-server:23.8.1.2 | clickhouse/clickhouse-server:25.3-alpine | update
         /var/lib/clickhouse | clickhouse/clickhouse-server:25.3 | clickhouse/clickhouse-server:23.8 | does-not-start?
         /meili_data | getmeili/meilisearch:v1.6.0 | getmeili/meilisearch:v1.6.2 |
         /meili_data | getmeili/meilisearch:v1.6 | getmeili/meilisearch:v1.7 | does-not-start
-        /meili_data | getmeili/meilisearch:v1.14.0 | getmeili/meilisearch:v1.15.0, environment: [MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE=true] |
+        /meili_data | getmeili/meilisearch:v1.14.0 | getmeili/meilisearch:v1.15.0, environment: [MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE=true] | update
         /var/lib/influxdb | influxdb:1.8 | influxdb:2.7 | starts-empty
         /data | neo4j:4.4 | neo4j:5.26-community | does-not-start
         /data | minio/minio:RELEASE.2021-06-17T00-10-46Z | minio/minio:RELEASE.2024-01-16T16-07-38Z | does-not-start?
         /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, command: 'server /data --console-address :9001' | minio/minio:RELEASE.2024-01-16T16-07-38Z, command: 'server /data --console-address :9001' | does-not-start?
         /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, command: 'server /data', env_file: [absent.env] | minio/minio:RELEASE.2024-01-16T16-07-38Z, command: 'server /data', env_file: [absent.env] | does-not-start?
-        /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, command: 'server /data/d{1...4}' | minio/minio:RELEASE.2024-01-16T16-07-38Z, command: 'server /data/d{1...4}' |
-        /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, environment: {MINIO_VOLUMES: '/data/d{1...4}'} | minio/minio:RELEASE.2024-01-16T16-07-38Z, environment: {MINIO_VOLUMES: '/data/d{1...4}'} |
-        /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, command: 'server http://a/data http://b/data' | minio/minio:RELEASE.2024-01-16T16-07-38Z, command: 'server http://a/data http://b/data' |
-        /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, environment: {MINIO_VOLUMES: 'http://c/data http://d/data'} | minio/minio:RELEASE.2024-01-16T16-07-38Z, environment: {MINIO_VOLUMES: 'http://c/data http://d/data'} |
-        /data | bitnami/minio:2022.3.17, environment: {MINIO_DISTRIBUTED_MODE_ENABLED: 'yes'} | bitnami/minio:2023.3.20, environment: {MINIO_DISTRIBUTED_MODE_ENABLED: 'yes'} |
-        /data | minio/minio:RELEASE.2023-06-17T00-10-46Z | minio/minio:RELEASE.2024-01-16T16-07-38Z |
+        /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, command: 'server /data/d{1...4}' | minio/minio:RELEASE.2024-01-16T16-07-38Z, command: 'server /data/d{1...4}' | update
+        /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, environment: {MINIO_VOLUMES: '/data/d{1...4}'} | minio/minio:RELEASE.2024-01-16T16-07-38Z, environment: {MINIO_VOLUMES: '/data/d{1...4}'} | update
+        /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, command: 'server http://a/data http://b/data' | minio/minio:RELEASE.2024-01-16T16-07-38Z, command: 'server http://a/data http://b/data' | update
+        /data | minio/minio:RELEASE.2021-06-17T00-10-46Z, environment: {MINIO_VOLUMES: 'http://c/data http://d/data'} | minio/minio:RELEASE.2024-01-16T16-07-38Z, environment: {MINIO_VOLUMES: 'http://c/data http://d/data'} | update
+        /data | bitnami/minio:2022.3.17, environment: {MINIO_DISTRIBUTED_MODE_ENABLED: 'yes'} | bitnami/minio:2023.3.20, environment: {MINIO_DISTRIBUTED_MODE_ENABLED: 'yes'} | update
+        /data | minio/minio:RELEASE.2023-06-17T00-10-46Z | minio/minio:RELEASE.2024-01-16T16-07-38Z | update
         /var/opt/mssql | mcr.microsoft.com/mssql/server:2022-latest | mcr.microsoft.com/mssql/server:2019-latest | does-not-start
-        /cockroach/cockroach-data | cockroachdb/cockroach:v24.1.3 | cockroachdb/cockroach:v24.3.1 |
+        /cockroach/cockroach-data | cockroachdb/cockroach:v24.1.3 | cockroachdb/cockroach:v24.3.1 | update
         /cockroach/cockroach-data | cockroachdb/cockroach:v23.2.3 | cockroachdb/cockroach:v24.3.1 | does-not-start
         /var/lib/redpanda/data | redpandadata/redpanda:v23.2.3 | redpandadata/redpanda:v24.1.1 | does-not-start
         """);
@@ -194,9 +195,9 @@ class ServerTransitionsTest {
         /var/lib/postgresql/data | postgres:16, environment: [POSTGRES_PASSWORD=a1] | postgres:16, environment: [POSTGRES_PASSWORD=b2] | interrupts?
         /var/lib/postgresql/data | postgres:16, environment: [POSTGRES_PASSWORD=a1] | postgres:16, environment: [POSTGRES_PASSWORD=$PW] |
         /var/lib/rabbitmq | rabbitmq:3.13, hostname: mq | rabbitmq:3.13, hostname: broker | starts-empty
-        /var/lib/rabbitmq | rabbitmq:3.13, hostname: mq | rabbitmq:4.1-management, hostname: mq.shop.example |
+        /var/lib/rabbitmq | rabbitmq:3.13, hostname: mq | rabbitmq:4.1-management, hostname: mq.shop.example | update
         /var/lib/rabbitmq | rabbitmq:3.11, hostname: mq | rabbitmq:4.1, hostname: mq | does-not-start
-        /var/lib/rabbitmq | rabbitmq:3.11 | rabbitmq:4.1 |
+        /var/lib/rabbitmq | rabbitmq:3.11 | rabbitmq:4.1 | update
         /var/lib/rabbitmq | rabbitmq:4.1, hostname: mq | rabbitmq:4.3, hostname: mq | does-not-start?
         /var/lib/rabbitmq | rabbitmq:3.12, hostname: mq | rabbitmq:4.3, hostname: mq | does-not-start
         /bitnami/mysql > /var/lib/mysql | bitnami/mysql:8.0 | mysql:8.0 | starts-empty
@@ -205,7 +206,7 @@ class ServerTransitionsTest {
         /bitnami/redis/data | bitnami/redis:7.2 | bitnami/redis:7.2, environment: [REDIS_AOF_ENABLED=yes] |
         /var/lib/kafka/data | confluentinc/cp-kafka:7.6.0, environment: ['KAFKA_ZOOKEEPER_CONNECT=zk:2181'] | confluentinc/cp-kafka:8.0.0, environment: ['KAFKA_ZOOKEEPER_CONNECT=zk:2181'] | does-not-start
         /var/lib/kafka/data | confluentinc/cp-kafka:7.6.0, environment: ['KAFKA_ZOOKEEPER_CONNECT=keeper:2181'] | confluentinc/cp-kafka:7.6.0, environment: [KAFKA_PROCESS_ROLES=broker] | does-not-start
-        /bitnami/kafka | bitnami/kafka:3.9, environment: [KAFKA_CFG_PROCESS_ROLES=broker] | bitnami/kafka:4.0, environment: [KAFKA_CFG_PROCESS_ROLES=broker] |
+        /bitnami/kafka | bitnami/kafka:3.9, environment: [KAFKA_CFG_PROCESS_ROLES=broker] | bitnami/kafka:4.0, environment: [KAFKA_CFG_PROCESS_ROLES=broker] | update
         /bitnami/kafka | bitnami/kafka:3.9, environment: [KAFKA_CFG_NODE_ID=0] | bitnami/kafka:3.9, environment: [KAFKA_CFG_NODE_ID=1] | does-not-start
         """);
   }
@@ -218,11 +219,11 @@ class ServerTransitionsTest {
         /usr/share/elasticsearch/data | elasticsearch:8.12.0 | elasticsearch:8.12.2 |
         /usr/share/opensearch/data | opensearchproject/opensearch:2.11.1 | opensearchproject/opensearch:2.11.0 | does-not-start?
         /var/lib/mysql | mysql:8.0.36 | mysql:8.0.34 | does-not-start?
-        /var/lib/mysql | mysql:8.0.36 | mysql:8.0.35 |
+        /var/lib/mysql | mysql:8.0.36 | mysql:8.0.35 | update
         /var/lib/mysql | mysql:26.7.1 | mysql:26.7.0 | does-not-start?
         /var/lib/mysql | mysql:9.0.1 | mysql:9.0.0 | does-not-start?
-        /var/lib/mysql | mariadb:10.11.6 | mariadb:10.11.5 |
-        /meili_data | getmeili/meilisearch:v1.6.2 | getmeili/meilisearch:v1.6.0 |
+        /var/lib/mysql | mariadb:10.11.6 | mariadb:10.11.5 | update
+        /meili_data | getmeili/meilisearch:v1.6.2 | getmeili/meilisearch:v1.6.0 | update
         /meili_data | getmeili/meilisearch:v1.13.1 | getmeili/meilisearch:v1.13.0 | does-not-start?
         """);
   }
@@ -233,21 +234,21 @@ class ServerTransitionsTest {
         """
         /var/lib/mysql | mysql:8.0.36, command: --default-authentication-plugin=mysql_native_password | mysql:8.4.0, command: --default-authentication-plugin=mysql_native_password | does-not-start
         /backup | mysql:8.0, command: [--expire_logs_days, "7"] | percona/percona-server:8.4, command: [--expire_logs_days, "7"] | does-not-start
-        /var/lib/mysql | mysql:8.0.36, command: --default-authentication-plugin=mysql_native_password | mysql:8.3.0, command: --default-authentication-plugin=mysql_native_password |
-        /var/lib/mysql | mysql:8.0.36, command: --loose-default-authentication-plugin=mysql_native_password | mysql:8.4.0, command: --loose-default-authentication-plugin=mysql_native_password |
+        /var/lib/mysql | mysql:8.0.36, command: --default-authentication-plugin=mysql_native_password | mysql:8.3.0, command: --default-authentication-plugin=mysql_native_password | update
+        /var/lib/mysql | mysql:8.0.36, command: --loose-default-authentication-plugin=mysql_native_password | mysql:8.4.0, command: --loose-default-authentication-plugin=mysql_native_password | update
         /var/lib/mysql | mysql:8.4.0, command: --default-authentication-plugin=mysql_native_password | mysql:8.4.1, command: --default-authentication-plugin=mysql_native_password |
         /var/lib/mysql | mysql:8.4.0 | mysql:8.4.0, command: --default-authentication-plugin=mysql_native_password | does-not-start
-        /var/lib/mysql | mysql:8.0.36, command: --default-authentication-plugin=mysql_native_password | mysql:8.4.0 |
-        /var/lib/mysql | mariadb:10.6, command: --query-cache-size=0 | mariadb:11.4, command: --query-cache-size=0 |
+        /var/lib/mysql | mysql:8.0.36, command: --default-authentication-plugin=mysql_native_password | mysql:8.4.0 | update
+        /var/lib/mysql | mariadb:10.6, command: --query-cache-size=0 | mariadb:11.4, command: --query-cache-size=0 | update
         /var/lib/mysql | mysql:5.7, command: --query-cache-size=0 | mysql:8.0, command: --query-cache-size=0 | does-not-start
-        /var/lib/mysql | mysql:8.0, environment: [EXPIRE_LOGS_DAYS=7] | mysql:8.4, environment: [EXPIRE_LOGS_DAYS=7] |
+        /var/lib/mysql | mysql:8.0, environment: [EXPIRE_LOGS_DAYS=7] | mysql:8.4, environment: [EXPIRE_LOGS_DAYS=7] | update
         /bitnami/mysql | bitnami/mysql:8.0, environment: [MYSQL_EXTRA_FLAGS=--skip-host-cache] | bitnami/mysql:8.4, environment: [MYSQL_EXTRA_FLAGS=--skip-host-cache] | does-not-start
         /backup | mysql:8.0, command: --default-authentication-plugin=mysql_native_password | mysql:latest, command: --default-authentication-plugin=mysql_native_password | not judged
         /backup | postgres:12, command: postgres -c wal_keep_segments=8 | postgres:13, command: postgres -c wal_keep_segments=8 | does-not-start
         /data/db | mongo:6.0, command: mongod --journal | mongo:7.0, command: mongod --journal | does-not-start
         /usr/share/elasticsearch/data | elasticsearch:7.17.3, environment: [node.data=true] | elasticsearch:8.1.0, environment: [node.data=true] | does-not-start
         /etcd-data | quay.io/coreos/etcd:v3.5.32, command: etcd --enable-v2 | quay.io/coreos/etcd:v3.6.1, command: etcd --enable-v2 | does-not-start
-        /etcd-data | quay.io/coreos/etcd:v3.5.32, environment: [ETCD_ENABLE_V2=false] | quay.io/coreos/etcd:v3.6.1, environment: [ETCD_ENABLE_V2=false] |
+        /etcd-data | quay.io/coreos/etcd:v3.5.32, environment: [ETCD_ENABLE_V2=false] | quay.io/coreos/etcd:v3.6.1, environment: [ETCD_ENABLE_V2=false] | update
         /var/lib/rabbitmq | rabbitmq:3.8, environment: [RABBITMQ_VM_MEMORY_HIGH_WATERMARK=0.5] | rabbitmq:3.9, environment: [RABBITMQ_VM_MEMORY_HIGH_WATERMARK=0.5] | does-not-start
         """);
   }
@@ -257,12 +258,12 @@ class ServerTransitionsTest {
     check(
         """
         /var/lib/postgresql/data | postgres:16-alpine | pgautoupgrade/pgautoupgrade:18-alpine | starts-empty
-        /var/lib/postgresql/data > /var/lib/postgresql | postgres:16-alpine | pgautoupgrade/pgautoupgrade:18-alpine |
+        /var/lib/postgresql/data > /var/lib/postgresql | postgres:16-alpine | pgautoupgrade/pgautoupgrade:18-alpine | not judged
         /var/lib/postgresql/data | postgres:17-alpine | pgautoupgrade/pgautoupgrade:16-alpine | does-not-start?
         /var/lib/postgresql/data | postgres:9.4-alpine | pgautoupgrade/pgautoupgrade:16-alpine | does-not-start
         /usr/share/elasticsearch/data | elasticsearch:8.17.1 | elasticsearch:9.0.2 | does-not-start
         /usr/share/elasticsearch/data | elasticsearch:8.19.1 | elasticsearch:9.0.2 | does-not-start?
-        /meili_data | getmeili/meilisearch:v1.14.0 | getmeili/meilisearch:v1.51.0, environment: [MEILI_UPGRADE_DB=true] |
+        /meili_data | getmeili/meilisearch:v1.14.0 | getmeili/meilisearch:v1.51.0, environment: [MEILI_UPGRADE_DB=true] | update
         /meili_data | getmeili/meilisearch:v1.14.0 | getmeili/meilisearch:v1.15.0, environment: [MEILI_UPGRADE_DB=true] | does-not-start
         /meili_data | getmeili/meilisearch:v1.11.0 | getmeili/meilisearch:v1.15.0, command: meilisearch --experimental-dumpless-upgrade | does-not-start
         /meili_data | getmeili/meilisearch:v1.14.0 | getmeili/meilisearch:v1.51.0, command: meilisearch --experimental-dumpless-upgrade | does-not-start

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.analysis.transition.Revision;
 import godmode.core.analysis.transition.Transitions;
+import godmode.core.analysis.transition.UnjudgedChange;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.review.RunNotice;
 import godmode.engine.Engine;
@@ -30,6 +31,11 @@ record TwoRevisions(Path folder) {
             transitions.found().stream().map(it -> it.effect().word() + ": " + it.message()),
             transitions.unjudged().stream().map(it -> "not judged: " + it.why()))
         .toList();
+  }
+
+  /** Tells an update to which no upgrade rule objects from a change that a rule cannot decide. */
+  static String word(UnjudgedChange change) {
+    return change.why().matches("its (image|chart) changes .*") ? "update" : "not judged";
   }
 
   Transitions compare(Map<String, String> before, Map<String, String> after) {

@@ -65,7 +65,8 @@ public record ChangeEntry(Consequence row, List<String> details, List<Finding> f
     Optional<String> severity = row.finding().map(it -> it.severity().word());
     return switch (row.kind()) {
       case TRANSITION, EMPTY_START -> severity.orElse(row.isAccepted() ? "accepted" : "note");
-      case UNJUDGED -> "not judged";
+      case UNJUDGED -> "check this";
+      case SAFE -> "safe";
       case WORSE_FOR_STORE, WORSE_FOR_USERS ->
           severity.map("worse (%s)"::formatted).orElse("worse");
       case GUESSED_WORSE -> "worse?";
@@ -79,7 +80,10 @@ public record ChangeEntry(Consequence row, List<String> details, List<Finding> f
     if (row.finding().isPresent()) {
       return "bad";
     }
-    return row.kind().isWorse() ? "warning" : row.kind() == Kind.BETTER ? "good" : "none";
+    if (row.kind().isWorse() || row.kind() == Kind.UNJUDGED) {
+      return "warning";
+    }
+    return row.kind() == Kind.BETTER || row.kind() == Kind.SAFE ? "good" : "none";
   }
 
   public String text() {

@@ -118,7 +118,12 @@ public final class ChangeReport {
     if (request.changes().isPresent()
         && unread.isEmpty()
         && SummaryLines.endangered(review).isEmpty()
-        && stores(Kind.WORSE_FOR_STORE, Kind.BETTER, Kind.GUESSED_WORSE, Kind.UNDECIDED)
+        && stores(
+                Kind.UNJUDGED,
+                Kind.WORSE_FOR_STORE,
+                Kind.BETTER,
+                Kind.GUESSED_WORSE,
+                Kind.UNDECIDED)
             .isEmpty()) {
       parts.add(0, "no store gets worse");
     }
@@ -132,9 +137,11 @@ public final class ChangeReport {
 
   private List<String> news() {
     List<String> endangered = SummaryLines.endangered(review);
+    List<String> doubtful = stores(Kind.UNJUDGED);
     List<String> worse = stores(Kind.WORSE_FOR_STORE);
     return Stream.of(
             endangered.isEmpty() ? "" : "dangerous to apply to " + names(endangered),
+            doubtful.isEmpty() ? "" : "check the change to " + names(doubtful),
             Stream.of(trend(worse, "worse"), trend(stores(Kind.BETTER), "better"))
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(", ")),
@@ -145,8 +152,7 @@ public final class ChangeReport {
                 "the effect on ",
                 stores(Kind.GUESSED_WORSE, Kind.UNDECIDED),
                 "store",
-                " is unknown"),
-            counted("what applying it does to ", stores(Kind.UNJUDGED), "store", " is unknown"))
+                " is unknown"))
         .filter(it -> !it.isEmpty())
         .toList();
   }

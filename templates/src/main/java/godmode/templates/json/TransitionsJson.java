@@ -2,17 +2,27 @@ package godmode.templates.json;
 
 import godmode.core.analysis.transition.Transition;
 import godmode.core.analysis.transition.Transitions;
-import godmode.core.analysis.transition.UnjudgedChange;
+import godmode.core.assembly.evidence.Environment;
+import godmode.core.facts.fact.SourceLocation;
 import java.io.IOException;
 import java.util.List;
 
-/** The fields {@code transitions} and {@code notJudged} of the review document. */
+/**
+ * The fields {@code transitions}, {@code notJudged} and {@code safeChanges} of the review document.
+ */
 final class TransitionsJson {
   private TransitionsJson() {}
 
   static void fields(JsonWriter json, Transitions transitions) throws IOException {
     json.objects("transitions", transitions.found(), transition -> transition(json, transition));
-    json.objects("notJudged", transitions.unjudged(), change -> unjudged(json, change));
+    json.objects(
+        "notJudged",
+        transitions.unjudged(),
+        it -> remark(json, it.environment(), it.component(), it.why(), it.at()));
+    json.objects(
+        "safeChanges",
+        transitions.safe(),
+        it -> remark(json, it.environment(), it.component(), it.why(), it.at()));
   }
 
   private static void transition(JsonWriter json, Transition transition) throws IOException {
@@ -25,10 +35,12 @@ final class TransitionsJson {
     FailuresJson.evidence(json, transition.evidence());
   }
 
-  private static void unjudged(JsonWriter json, UnjudgedChange change) throws IOException {
-    json.text("environment", change.environment().name());
-    json.text("component", change.component());
-    json.text("why", change.why());
-    FailuresJson.evidence(json, List.of(change.at()));
+  private static void remark(
+      JsonWriter json, Environment environment, String component, String why, SourceLocation at)
+      throws IOException {
+    json.text("environment", environment.name());
+    json.text("component", component);
+    json.text("why", why);
+    FailuresJson.evidence(json, List.of(at));
   }
 }

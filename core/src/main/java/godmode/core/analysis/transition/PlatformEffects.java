@@ -21,10 +21,10 @@ final class PlatformEffects {
    */
   static Optional<List<Transition>> of(EditKind kind, List<Installation> installations) {
     List<Transition> transitions = new ArrayList<>();
-    List<UnjudgedChange> unjudged = new ArrayList<>();
     boolean isEditApplicable = false;
     for (Installation installation : installations) {
-      FieldEffects effects = new FieldEffects(new Verdicts(installation, transitions, unjudged));
+      Verdicts verdicts = new Verdicts(installation);
+      FieldEffects effects = new FieldEffects(verdicts);
       for (PossibleEdit edit : installation.possibleEdits()) {
         for (Resource resource : installation.resources()) {
           if (edit.kind() == kind && resource.id().equals(edit.resource())) {
@@ -33,8 +33,12 @@ final class PlatformEffects {
           }
         }
       }
+      if (!verdicts.unjudged().isEmpty()) {
+        return Optional.empty();
+      }
+      transitions.addAll(verdicts.transitions());
     }
-    return isEditApplicable && unjudged.isEmpty() ? Optional.of(transitions) : Optional.empty();
+    return isEditApplicable ? Optional.of(transitions) : Optional.empty();
   }
 
   private static Resource withField(Field edited, Resource resource) {

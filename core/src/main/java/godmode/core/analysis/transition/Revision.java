@@ -7,6 +7,7 @@ import godmode.core.assembly.evidence.Installation;
 import godmode.core.assembly.evidence.Topology;
 import godmode.core.assembly.evidence.UnreadInput;
 import godmode.core.facts.fact.RuleSubject;
+import godmode.core.facts.resource.Traits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,10 @@ public record Revision(
         designs,
         // An entry that only backs up a component has no resources that a change could affect.
         topology.installations().stream()
-            .filter(installation -> !installation.hasOnlyPrecautions())
+            .filter(
+                installation ->
+                    !installation.hasOnlyPrecautions()
+                        || !installation.traits().equals(Traits.NONE))
             .toList(),
         topology.unread().stream()
             // A file with only an unreadable detail, or one that was left out on purpose, counts as

@@ -15,14 +15,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What applying a revision does to a system that runs an earlier one.
  *
  * @param found the transitions, the worst first
  * @param unjudged the changes that may be dangerous, but cannot be judged from the files
+ * @param safe the changes to something with data that are established to keep it
  */
-public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged) {
+public record Transitions(
+    List<Transition> found, List<UnjudgedChange> unjudged, List<SafeChange> safe) {
   /** The rule that reports a dangerous transition. */
   public static final String RULE = "dangerous-change";
 
@@ -40,6 +43,11 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
   public Transitions {
     found = List.copyOf(found);
     unjudged = List.copyOf(unjudged);
+    safe = List.copyOf(safe);
+  }
+
+  public Transitions(List<Transition> found, List<UnjudgedChange> unjudged) {
+    this(found, unjudged, List.of());
   }
 
   /** What the Terraform plans among the files of a revision do. */
@@ -60,7 +68,7 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
     transitions.removeAll(new HashSet<>(planned(before).found()));
     transitions.addAll(compared.found());
     transitions.sort(WORST_FIRST);
-    return new Transitions(transitions, compared.unjudged());
+    return new Transitions(transitions, compared.unjudged(), compared.safe());
   }
 
   private static Transitions compare(Revision before, Revision after) {
@@ -72,11 +80,9 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
     AbandonedStorage abandoned =
         new AbandonedStorage(new RemainingResources(before, after), newlyUnread);
     ServerEffects servers = new ServerEffects(before, after);
-    List<Transition> transitions = new ArrayList<>();
-    List<UnjudgedChange> unjudged = new ArrayList<>();
+    List<Verdicts> all = new ArrayList<>();
     for (Pairing.Pair<Installation> pair : installations.pairs()) {
-      List<Transition> pairTransitions = new ArrayList<>();
-      Verdicts verdicts = new Verdicts(pair.after(), pairTransitions, unjudged);
+      Verdicts verdicts = new Verdicts(pair.after());
       abandoned.judge(pair.before(), Optional.of(pair.after()), verdicts);
       judgeWhatStays(pair.before(), pair.after(), verdicts);
       if (verdicts.losesData()) {
@@ -88,38 +94,71 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
       new FirstVolume(before, after).judge(pair.before(), pair.after(), verdicts);
       servers.judge(pair.before(), pair.after(), verdicts);
       new UndeclaredStorage(before, servers).judge(pair.before(), pair.after(), verdicts);
-      // The transitions of a pair count only if both sides are the same, comparable deployment.
-      // Without transitions there is nothing to doubt.
-      if (!pairTransitions.isEmpty() && getsFirstEnvironment(pair.before(), pair.after())) {
-        verdicts.cannotJudge(
-            "it now has the values of an environment, which may be a second deployment",
-            pair.after().at());
-        continue;
+      doubtIfIncomparable(pair.before(), pair.after(), verdicts);
+      if (!verdicts.hasWarning()) {
+        new TraitEffects(pair.before(), pair.after(), verdicts).judge();
       }
-      Optional<FieldChange> unpredictable =
-          pairTransitions.isEmpty()
-              ? Optional.empty()
-              : unpredictableChange(pair.before(), pair.after());
-      unpredictable.ifPresentOrElse(
-          change -> verdicts.cannotJudge(change.rule().because(), change.at()),
-          () -> transitions.addAll(pairTransitions));
+      all.add(verdicts);
     }
     for (Installation removed : installations.removed()) {
-      abandoned.judge(removed, Optional.empty(), new Verdicts(removed, transitions, unjudged));
+      Verdicts verdicts = new Verdicts(removed);
+      abandoned.judge(removed, Optional.empty(), verdicts);
+      TraitEffects.judgeRemoval(removed, verdicts);
+      all.add(verdicts);
     }
+    return of(all, before, after);
+  }
+
+  private static Transitions of(List<Verdicts> all, Revision before, Revision after) {
+    Set<String> warnedOf =
+        all.stream()
+            .filter(Verdicts::hasWarning)
+            .map(it -> it.subject().component())
+            .collect(Collectors.toSet());
     return new Transitions(
-        transitions.stream()
+        all.stream()
+            .flatMap(it -> it.transitions().stream())
             // Losing rebuildable data is harmless, but a rejected change still fails the
             // deployment.
             .filter(
-                transition ->
-                    transition.effect() == Effect.REJECTED
-                        || !isDisposable(transition, before, after))
+                it ->
+                    it.effect() == Effect.REJECTED
+                        || !isDisposable(it.component(), it.environment(), before, after))
             .map(transition -> inItsDeployment(transition, before, after))
             .distinct()
             .sorted(WORST_FIRST)
             .toList(),
-        unjudged.stream().distinct().toList());
+        all.stream()
+            .flatMap(it -> it.unjudged().stream())
+            .filter(it -> !isDisposable(it.component(), it.environment(), before, after))
+            .distinct()
+            .toList(),
+        all.stream()
+            .filter(it -> it.transitions().isEmpty())
+            .flatMap(it -> it.safe().stream())
+            .filter(it -> !warnedOf.contains(it.component()))
+            .distinct()
+            .toList());
+  }
+
+  /** Transitions count only if both sides are the same, comparable deployment. */
+  private static void doubtIfIncomparable(
+      Installation before, Installation after, Verdicts verdicts) {
+    if (verdicts.transitions().isEmpty()) {
+      return;
+    }
+    if (getsFirstEnvironment(before, after)) {
+      verdicts.transitions().clear();
+      verdicts.cannotJudge(
+          "it now has the values of an environment, which may be a second deployment", after.at());
+      return;
+    }
+    unpredictableChange(before, after)
+        .ifPresent(
+            change -> {
+              verdicts.transitions().clear();
+              verdicts.cannotJudge(change.rule().because(), change.at());
+            });
   }
 
   /**
@@ -180,9 +219,10 @@ public record Transitions(List<Transition> found, List<UnjudgedChange> unjudged)
     }
   }
 
-  private static boolean isDisposable(Transition transition, Revision before, Revision after) {
-    return before.isDisposable(transition.component(), transition.environment())
-        || after.isDisposable(transition.component(), transition.environment());
+  private static boolean isDisposable(
+      String component, Environment environment, Revision before, Revision after) {
+    return before.isDisposable(component, environment)
+        || after.isDisposable(component, environment);
   }
 
   /**

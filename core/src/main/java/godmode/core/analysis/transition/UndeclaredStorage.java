@@ -53,7 +53,7 @@ record UndeclaredStorage(Revision before, ServerEffects servers) {
     if (store.get().fact(Attributes.RESTARTS).value().orElse(false)) {
       judge(old, current, change, isInherited, design.get(), verdicts.optIn());
     } else if (change.before().has(Server.ANONYMOUS_VOLUME)) {
-      Verdicts trial = new Verdicts(current, new ArrayList<>(), new ArrayList<>());
+      Verdicts trial = new Verdicts(current);
       judge(old, current, change, isInherited, design.get(), trial);
       trial.transitions().stream()
           .filter(it -> it.effect().isDangerous())

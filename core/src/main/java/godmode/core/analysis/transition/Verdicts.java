@@ -3,31 +3,33 @@ package godmode.core.analysis.transition;
 import godmode.core.assembly.evidence.Installation;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.upgrade.Effect;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Collects what a change does to one installation. Results are appended to the two lists, which the
- * caller owns.
+ * Collects what a change does to one installation.
  *
  * @param subject the deployed container, workload or cloud resource that is judged
  * @param transitions receives the known effects of the change on the running system
  * @param unjudged receives the changes that may be dangerous, but cannot be judged from the files
+ * @param safe receives the changes that are established to keep the data
  * @param isOptIn whether the effects that are added block only if the configuration opts in
  */
 record Verdicts(
     Installation subject,
     List<Transition> transitions,
     List<UnjudgedChange> unjudged,
+    List<SafeChange> safe,
     boolean isOptIn) {
-  Verdicts(Installation subject, List<Transition> transitions, List<UnjudgedChange> unjudged) {
-    this(subject, transitions, unjudged, /* isOptIn= */ false);
+  Verdicts(Installation subject) {
+    this(subject, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), /* isOptIn= */ false);
   }
 
   /** A view of the same lists, for effects that are {@link Transition#isOptIn}. */
   Verdicts optIn() {
-    return new Verdicts(subject, transitions, unjudged, /* isOptIn= */ true);
+    return new Verdicts(subject, transitions, unjudged, safe, /* isOptIn= */ true);
   }
 
   /** The name of the installation in a sentence. */
@@ -102,6 +104,21 @@ record Verdicts(
         it -> it.withSteps(Stream.concat(steps.stream(), it.steps().stream()).distinct().toList()));
   }
 
+  /** Whether the change is already dangerous, or something for people to check. */
+  boolean hasWarning() {
+    return !unjudged.isEmpty() || transitions.stream().anyMatch(it -> it.effect().isDangerous());
+  }
+
+  /** Says that a line keeps the data. It counts only if nothing else warns of the installation. */
+  void safe(String why, SourceLocation at) {
+    safe.add(new SafeChange(subject.environment(), subject.component(), why, at.cited()));
+  }
+
+  boolean isSafe(SourceLocation at) {
+    return safe.stream().anyMatch(it -> it.at().equals(at.cited()));
+  }
+
+  /** Asks people to check a change: what changes, what can go wrong, and where to look. */
   void cannotJudge(String why, SourceLocation at) {
     unjudged.add(new UnjudgedChange(subject.environment(), subject.component(), why, at.cited()));
   }

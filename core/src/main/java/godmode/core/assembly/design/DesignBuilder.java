@@ -152,6 +152,7 @@ public final class DesignBuilder {
         .filter(
             installation ->
                 installation.environment().equals(environment)
+                    && !installation.hasOnlyTraits()
                     && components.contains(installation.component()))
         .collect(Collectors.groupingBy(Installation::component));
   }

@@ -8,6 +8,7 @@ import godmode.core.facts.resource.PossibleEdit;
 import godmode.core.facts.resource.Precaution;
 import godmode.core.facts.resource.Resource;
 import godmode.core.facts.resource.Server;
+import godmode.core.facts.resource.Traits;
 import godmode.core.facts.vocabulary.ComponentType;
 import java.util.List;
 import java.util.Optional;
@@ -198,6 +199,9 @@ public sealed interface Claim {
 
   /** A backup of the data of the owner, or advice on how to keep that data. */
   record PrecautionSeen(String owner, Precaution precaution) implements AboutInstallation {}
+
+  /** What decides whether the owner can use its data. */
+  record TraitsSeen(String owner, Traits traits) implements AboutInstallation {}
 
   /** The program that reads the data in the resources of the same owner and source. */
   record ServerSeen(String owner, Server server) implements AboutInstallation {}

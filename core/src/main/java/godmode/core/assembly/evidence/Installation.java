@@ -5,6 +5,7 @@ import godmode.core.facts.resource.PossibleEdit;
 import godmode.core.facts.resource.Precaution;
 import godmode.core.facts.resource.Resource;
 import godmode.core.facts.resource.Server;
+import godmode.core.facts.resource.Traits;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param resources the objects that last from one deployment to the next, such as volumes
  * @param possibleEdits how certain changes to those resources would be written in the files
  * @param precautions the measures against the loss of its data, such as backups
+ * @param traits its image, user and mounts, or what stands for them in a chart
  * @param at where it is declared
  */
 public record Installation(
@@ -33,6 +35,7 @@ public record Installation(
     List<Resource> resources,
     List<PossibleEdit> possibleEdits,
     List<Precaution> precautions,
+    Traits traits,
     SourceLocation at) {
   public Installation {
     resources = List.copyOf(resources);
@@ -40,7 +43,7 @@ public record Installation(
     precautions = List.copyOf(precautions);
   }
 
-  /** An installation of whose backups nothing is known. */
+  /** An installation of whose backups and traits nothing is known. */
   public Installation(
       String name,
       String component,
@@ -50,12 +53,30 @@ public record Installation(
       List<Resource> resources,
       List<PossibleEdit> possibleEdits,
       SourceLocation at) {
-    this(name, component, product, source, server, resources, possibleEdits, List.of(), at);
+    this(
+        name,
+        component,
+        product,
+        source,
+        server,
+        resources,
+        possibleEdits,
+        List.of(),
+        Traits.NONE,
+        at);
   }
 
   /** Whether its files only back up a component, whose resources are described elsewhere. */
   public boolean hasOnlyPrecautions() {
     return !precautions.isEmpty() && resources.isEmpty() && server.isEmpty();
+  }
+
+  /** Whether it matters only to a comparison of two revisions. */
+  public boolean hasOnlyTraits() {
+    return precautions.isEmpty()
+        && resources.isEmpty()
+        && server.isEmpty()
+        && possibleEdits.isEmpty();
   }
 
   public Environment environment() {
@@ -78,6 +99,7 @@ public record Installation(
         resources,
         possibleEdits,
         precautions,
+        traits,
         at);
   }
 }

@@ -4,6 +4,7 @@ import godmode.core.facts.resource.PossibleEdit;
 import godmode.core.facts.resource.Precaution;
 import godmode.core.facts.resource.Resource;
 import godmode.core.facts.resource.Server;
+import godmode.core.facts.resource.Traits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +51,7 @@ final class InstallationAssembler {
     List<Server> servers = new ArrayList<>();
     List<PossibleEdit> edits = new ArrayList<>();
     List<Precaution> precautions = new ArrayList<>();
+    Traits traits = Traits.NONE;
     for (Evidence evidence : claims) {
       if (evidence.claim() instanceof Claim.ResourceSeen claim) {
         resources.add(claim.resource());
@@ -59,6 +61,9 @@ final class InstallationAssembler {
         edits.add(claim.edit());
       } else if (evidence.claim() instanceof Claim.PrecautionSeen claim) {
         precautions.add(claim.precaution());
+      } else if (evidence.claim() instanceof Claim.TraitsSeen claim
+          && traits.holder() == Traits.Holder.NONE) {
+        traits = claim.traits();
       }
     }
     Optional<Server> server = servers.stream().findFirst();
@@ -74,11 +79,20 @@ final class InstallationAssembler {
         resources,
         edits,
         precautions,
+        traits,
         // A precaution such as a backup job may lie in another file, so it gives the location only
         // if nothing else does.
         claims.stream()
-            .filter(it -> !(it.claim() instanceof Claim.PrecautionSeen))
+            .filter(
+                it ->
+                    !(it.claim() instanceof Claim.PrecautionSeen
+                        || it.claim() instanceof Claim.TraitsSeen))
             .findFirst()
+            .or(
+                () ->
+                    claims.stream()
+                        .filter(it -> it.claim() instanceof Claim.PrecautionSeen)
+                        .findFirst())
             .orElse(claims.get(0))
             .at());
   }

@@ -20,6 +20,9 @@ public record Server(String product, Map<String, Fact> facts, SourceLocation at)
   /** The version, as precisely as the files pin it: {@code 15} or {@code 15.4}. */
   public static final String VERSION = "version";
 
+  /** How many numbers of the version a patch release keeps, if those are not two. */
+  public static final String SERIES_LENGTH = "series-length";
+
   /** The data directory in the container. */
   public static final String DIRECTORY = "directory";
 

@@ -1,6 +1,7 @@
 package godmode.core.judgment.change;
 
 import godmode.core.analysis.failure.Change;
+import godmode.core.analysis.transition.SafeChange;
 import godmode.core.analysis.transition.Transition;
 import godmode.core.analysis.transition.Transitions;
 import godmode.core.analysis.transition.UnjudgedChange;
@@ -52,6 +53,8 @@ public final class ChangeTable {
     transitions.grouped().forEach(this::addTransition);
     Grouping.by(transitions.unjudged().stream(), it -> List.of(it.component(), it.why()))
         .forEach(this::addUnjudged);
+    Grouping.by(transitions.safe().stream(), it -> List.of(it.component(), it.why()))
+        .forEach(this::addSafe);
     // A transition says more about a store than that it was removed.
     List<String> moved = transitions.found().stream().map(Transition::component).toList();
     Stream<Change> news =
@@ -120,13 +123,33 @@ public final class ChangeTable {
 
   private void addUnjudged(List<UnjudgedChange> alike) {
     UnjudgedChange first = alike.get(0);
+    addRemark(
+        Kind.UNJUDGED,
+        first.component(),
+        first.why(),
+        Consequence.environments(alike, UnjudgedChange::environment),
+        first.at());
+  }
+
+  private void addSafe(List<SafeChange> alike) {
+    SafeChange first = alike.get(0);
+    addRemark(
+        Kind.SAFE,
+        first.component(),
+        first.why(),
+        Consequence.environments(alike, SafeChange::environment),
+        first.at());
+  }
+
+  private void addRemark(
+      Kind kind, String component, String why, List<Environment> environments, SourceLocation at) {
     rows.add(
         new Consequence(
-            Kind.UNJUDGED,
-            first.component(),
-            first.component() + ": " + first.why(),
-            Consequence.environments(alike, UnjudgedChange::environment),
-            Optional.of(first.at()),
+            kind,
+            component,
+            component + ": " + why,
+            environments,
+            Optional.of(at),
             List.of(),
             Optional.empty(),
             /* isAccepted= */ false,

@@ -33,6 +33,8 @@ public record Consequence(
     EMPTY_START,
     /** The files do not show what applying the change does. */
     UNJUDGED,
+    /** It is established that applying the change keeps the data. */
+    SAFE,
     WORSE_FOR_STORE,
     WORSE_FOR_USERS,
     /** Only a name or a key suggests that a store gets worse. */
@@ -44,7 +46,7 @@ public record Consequence(
 
     /** Whether it is about the way to the new state, and not about that state. */
     public boolean isOfApplying() {
-      return this == TRANSITION || this == EMPTY_START || this == UNJUDGED;
+      return this == TRANSITION || this == EMPTY_START || this == UNJUDGED || this == SAFE;
     }
 
     public boolean isWorse() {

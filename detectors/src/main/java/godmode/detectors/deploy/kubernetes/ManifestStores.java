@@ -1,6 +1,7 @@
 package godmode.detectors.deploy.kubernetes;
 
 import godmode.core.assembly.evidence.ObservedValue;
+import godmode.core.facts.catalog.Technology;
 import godmode.core.facts.catalog.TechnologyLookup;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.KubernetesObject;
@@ -25,8 +26,13 @@ public final class ManifestStores {
    * A workload that keeps running.
    *
    * @param isStore whether it runs a store, broker or coordinator of the catalog
+   * @param container the container that the workload is for
    */
-  public record Pods(boolean isStore, List<DataMount> mounts) {}
+  public record Pods(
+      boolean isStore,
+      Optional<Technology> product,
+      ConfigNode container,
+      List<DataMount> mounts) {}
 
   /**
    * A mount to which a container may write data that cannot be made again.
@@ -88,7 +94,8 @@ public final class ManifestStores {
         mounts.add(new DataMount(mount.path(), mount.written(), mount.volume(), mount.template()));
       }
     }
-    return new Pods(workload.keepsState(), mounts);
+    return new Pods(
+        workload.keepsState(), workload.product().technology(), workload.container(), mounts);
   }
 
   /** The mount, the pod's volume, the claim and its persistent volume can each rule out writing. */

@@ -7,10 +7,12 @@ import godmode.core.assembly.evidence.Evidence;
 import godmode.core.assembly.evidence.EvidenceSink;
 import godmode.core.assembly.evidence.SourceFileKind;
 import godmode.core.facts.catalog.TechnologyLookup;
+import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.resource.Field;
 import godmode.core.facts.resource.FieldRule.Behavior;
 import godmode.core.facts.resource.Resource;
 import godmode.core.facts.resource.ResourceId;
+import godmode.core.facts.resource.Traits;
 import godmode.detectors.Detector;
 import godmode.detectors.deploy.charts.ChartServer;
 import godmode.detectors.deploy.kubernetes.ManifestStores;
@@ -62,10 +64,19 @@ public final class KubernetesResourceDetector implements Detector {
                     object.name(),
                     new WorkloadResources(declared, it, claims).resources(),
                     unitSink));
+        pods.ifPresent(
+            it -> state(object.name(), PodTraits.of(declared, it), object.at(), unitSink));
         stores
             .operated(object)
             .ifPresent(
-                it -> state(it.name(), OperatorResources.of(declared, it, claims), unitSink));
+                it -> {
+                  state(it.name(), OperatorResources.of(declared, it, claims), unitSink);
+                  state(
+                      it.name(),
+                      ValueTraits.of(object, !it.groups().isEmpty(), catalog),
+                      object.at(),
+                      unitSink);
+                });
         if (pods.isEmpty()) {
           state(
               object.toString(),
@@ -89,10 +100,17 @@ public final class KubernetesResourceDetector implements Detector {
         }
         // For a chart that the catalog does not describe, its values about storage are compared
         // instead.
+        Resource values = ChartStorageValues.of(chart, objects, describedParts);
+        String owner =
+            ChartServer.of(chart, catalog).map(it -> it.names().get(0)).orElse(values.label());
         if (described.isEmpty()) {
-          Resource values = ChartStorageValues.of(chart, objects, describedParts);
           state(values.label(), List.of(values), unitSink);
         }
+        state(
+            owner,
+            ValueTraits.of(chart, objects, !values.fields().isEmpty(), catalog),
+            chart.at(),
+            unitSink);
         areAllChartsDescribed &= described.isPresent();
       }
       applierResources.add(objects, areAllChartsDescribed);
@@ -168,6 +186,11 @@ public final class KubernetesResourceDetector implements Detector {
             // Matches a name with a lone digit 1, such as migrate-1.
             .filter(it -> it.tool() != Tool.HELM || !job.object().name().matches(".*\\D1(\\D.*)?"))
             .isPresent();
+  }
+
+  private static void state(
+      String owner, Traits traits, SourceLocation at, EvidenceSink.Scoped unitSink) {
+    unitSink.stated(new Claim.TraitsSeen(owner, traits), at);
   }
 
   private static void state(String owner, List<Resource> resources, EvidenceSink.Scoped unitSink) {

@@ -96,6 +96,17 @@ public record Mount(
         && !SINGLE_FILE.matcher(path).matches();
   }
 
+  /** Whether any program may keep data here, and the path is not that of a single file. */
+  public boolean mayHoldFolderOfData() {
+    return mayHoldData(path) && !SINGLE_FILE.matcher(path).matches();
+  }
+
+  /** Whether a path of the host belongs to its system, which agents mount to watch it. */
+  public static boolean isOfHost(String path) {
+    return path.matches(
+        "/|/(etc|dev|proc|sys|usr|lib|run|var/(run|log|lib/(docker|kubelet)))(/.*)?");
+  }
+
   /** Whether what is written here outlives the instance. */
   public boolean isDurable() {
     return storage.filter(volume -> volume.kind().survivesRestart()).isPresent();

@@ -1,0 +1,138 @@
+package godmode.core.analysis.transition;
+
+import godmode.core.assembly.evidence.Installation;
+import godmode.core.facts.fact.SourceLocation;
+import godmode.core.facts.resource.FieldValue;
+import godmode.core.facts.resource.Server;
+import godmode.core.facts.resource.Trait;
+import godmode.core.facts.resource.Traits;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Answers the changes of something that holds data about which no other analysis has spoken, so
+ * that none passes merely because godmode has no rule for it.
+ */
+record TraitEffects(Installation old, Installation current, Verdicts verdicts) {
+  void judge() {
+    if (old.traits().holder() == Traits.Holder.NONE || current.traits().equals(Traits.NONE)) {
+      return;
+    }
+    List<TraitChange> changes = TraitChange.between(old.traits(), current.traits());
+    for (TraitChange change : changes) {
+      switch (change.kind()) {
+        case IMAGE, CHART -> new SoftwareEffects(old, current, verdicts).judge(change);
+        case USER -> judgeUser(change);
+        case MOUNT -> judgeMount(change, changes);
+        case STORAGE ->
+            check(
+                change,
+                change.phrase(change.key())
+                    + ", which may leave its data behind; compare the claims and mounts that result");
+        case IDENTITY -> judgeIdentity(change);
+      }
+    }
+  }
+
+  /** A release whose claims are not in the files can take them along when it is uninstalled. */
+  static void judgeRemoval(Installation removed, Verdicts verdicts) {
+    if (removed.traits().holder() != Traits.Holder.NONE && removed.storage().isEmpty()) {
+      removed
+          .traits()
+          .get(Trait.Kind.CHART, Trait.MAIN)
+          .ifPresent(
+              chart ->
+                  verdicts.cannotJudge(
+                      "its release is removed or renamed, and Helm deletes the claims that a chart"
+                          + " creates itself; check which ones this release owns",
+                      chart.at()));
+    }
+  }
+
+  /** Storage that is described has an identity of its own. */
+  private void judgeIdentity(TraitChange change) {
+    if (old.storage().isEmpty()) {
+      check(
+          change,
+          change.phrase(change.key())
+              + ", after which its storage may be named; check that it finds its data again");
+    }
+  }
+
+  private void judgeUser(TraitChange change) {
+    if (!verdicts.isSafe(at(change))) {
+      check(
+          change,
+          change.phrase(change.key())
+              + ", so it may no longer be allowed to use its files; check who owns them");
+    }
+  }
+
+  private void judgeMount(TraitChange change, List<TraitChange> all) {
+    String path = change.key();
+    if (change.before().isPresent() && change.after().isPresent()) {
+      // A source that a resource describes in one of the revisions is judged with that resource.
+      if (Stream.of(change.before(), change.after())
+          .noneMatch(it -> it.orElseThrow().value().isEmpty())) {
+        check(
+            change,
+            change.phrase("the mount at " + path)
+                + ", so its files stay behind; check that they have been moved");
+      }
+    } else if (isBesideData(path) || keepsFolder()) {
+      verdicts.safe(
+          "its mounts change, but its data directory stays on the same storage", at(change));
+    } else if (change.after().isPresent()) {
+      Optional<TraitChange> former =
+          all.stream().filter(it -> isMountOnlyIn(it, it.before())).findFirst();
+      check(
+          change,
+          former
+              .map(
+                  it ->
+                      "it mounts %s and no longer %s, so it may not find its data; check where it keeps that"
+                          .formatted(path, it.key()))
+              .orElse(
+                  "a new mount hides what it has written to %s so far; check whether that must be copied"
+                      .formatted(path)));
+    } else if (all.stream()
+        .noneMatch(it -> isMountOnlyIn(it, it.after()) && !isBesideData(it.key()))) {
+      check(
+          change,
+          "it no longer mounts %s, so it loses what is there; check that it needs none of that"
+              .formatted(path));
+    }
+  }
+
+  private static boolean isMountOnlyIn(TraitChange change, Optional<Trait> side) {
+    return change.kind() == Trait.Kind.MOUNT
+        && side.isPresent()
+        && change.before().isPresent() != change.after().isPresent();
+  }
+
+  /** Whether a server keeps its data where it was, and a path neither holds nor lies within it. */
+  private boolean isBesideData(String path) {
+    return Stream.of(old, current)
+        .map(it -> it.server().map(server -> server.value(Server.DIRECTORY).shown()).orElse(""))
+        .allMatch(
+            it ->
+                !it.isEmpty() && !(it + "/").startsWith(path + "/") && !path.startsWith(it + "/"));
+  }
+
+  /** Whether the data directory of a server is known to be the same folder of its only volume. */
+  private boolean keepsFolder() {
+    Optional<FieldValue> folder = old.server().map(it -> it.value(Server.FOLDER));
+    return current.storage().size() == 1
+        && folder.filter(it -> it.isKnown() && !it.equals(FieldValue.UNSET)).isPresent()
+        && folder.equals(current.server().map(it -> it.value(Server.FOLDER)));
+  }
+
+  private void check(TraitChange change, String why) {
+    verdicts.cannotJudge(why, at(change));
+  }
+
+  private SourceLocation at(TraitChange change) {
+    return change.after().map(Trait::at).orElse(current.at());
+  }
+}

@@ -1,0 +1,33 @@
+package godmode.core.facts.resource;
+
+import godmode.core.facts.fact.SourceLocation;
+
+/**
+ * Something that decides whether a workload finds and accepts its data.
+ *
+ * @param key tells it from others of its kind; the constants of {@link Kind} say how
+ * @param value as written
+ */
+public record Trait(Kind kind, String key, String value, SourceLocation at) {
+  /** The key of the image of the main container. */
+  public static final String MAIN = "";
+
+  /** What a trait describes. */
+  public enum Kind {
+    /** An image reference. The key is {@link #MAIN}, another container, or the path of a value. */
+    IMAGE,
+    /** A chart whose templates are not in the files, as {@code name:version}. */
+    CHART,
+    /** A user or a group. The key is the field, such as {@code user} or {@code fsGroup}. */
+    USER,
+    /**
+     * A writable mount, by its path in the container. The value is what is mounted, as far as no
+     * {@link Resource} describes that.
+     */
+    MOUNT,
+    /** A value of a chart or an operator's resource that seems to select storage, by its path. */
+    STORAGE,
+    /** Something after which storage may be named, such as the namespace of a release. */
+    IDENTITY
+  }
+}

@@ -1,0 +1,37 @@
+package godmode.core.facts.resource;
+
+import godmode.core.facts.catalog.Technology;
+import java.util.List;
+import java.util.Optional;
+
+/** Whether a workload holds data, and what decides whether it can still use it after a change. */
+public record Traits(Holder holder, List<Trait> all) {
+  public static final Traits NONE = new Traits(Holder.NONE, List.of());
+
+  /** Who keeps data in a workload. */
+  public enum Holder {
+    /** The files show no data that outlives an instance. */
+    NONE,
+    /** Any other program with a volume, including one that only monitors. */
+    APPLICATION,
+    /** A database, broker or other store of the catalog. */
+    STORE;
+
+    public static Holder of(boolean hasStorage, Optional<Technology> product) {
+      if (!hasStorage) {
+        return NONE;
+      }
+      return product.filter(it -> it.stateful() && !it.isMonitoringOnly()).isPresent()
+          ? STORE
+          : APPLICATION;
+    }
+  }
+
+  public Traits {
+    all = List.copyOf(all);
+  }
+
+  public Optional<Trait> get(Trait.Kind kind, String key) {
+    return all.stream().filter(it -> it.kind() == kind && it.key().equals(key)).findFirst();
+  }
+}

@@ -1,0 +1,129 @@
+package godmode.detectors.deploy.lifecycle;
+
+import godmode.core.facts.catalog.Technology;
+import godmode.core.facts.catalog.TechnologyLookup;
+import godmode.core.facts.resource.Trait;
+import godmode.core.facts.resource.Traits;
+import godmode.detectors.deploy.charts.ChartServer;
+import godmode.formats.helm.ExternalChart;
+import godmode.formats.kubernetes.KubernetesObject;
+import godmode.formats.kubernetes.KubernetesObjects;
+import godmode.formats.yaml.ConfigNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The traits of something whose pods are not in the files: a chart from elsewhere, or the resource
+ * of an operator. Only the names of its values suggest them, which is enough to ask for a check.
+ */
+final class ValueTraits {
+  private static final Pattern PERSISTENCE_SWITCH =
+      Pattern.compile("(?i).*(persist|pvc)[^.]*(\\.enabled)?");
+  private static final Set<String> NAME_KEYS = Set.of("nameOverride", "fullnameOverride");
+  private static final Set<String> IMAGE_KEYS = Set.of("image", "imageName");
+
+  private final TechnologyLookup catalog;
+  private final Map<List<?>, Trait> traits = new LinkedHashMap<>();
+  private boolean showsStorage;
+
+  private ValueTraits(TechnologyLookup catalog) {
+    this.catalog = catalog;
+  }
+
+  /**
+   * @param hasClaimValues whether its values set a field of a claim
+   */
+  static Traits of(
+      ExternalChart chart,
+      KubernetesObjects objects,
+      boolean hasClaimValues,
+      TechnologyLookup catalog) {
+    ValueTraits found = new ValueTraits(catalog);
+    String version = chart.chart().version().orElse("latest");
+    found.add(new Trait(Trait.Kind.CHART, Trait.MAIN, chart.name() + ":" + version, chart.at()));
+    String namespace = objects.destination().namespace();
+    if (!namespace.isEmpty() && !chart.release().isEmpty()) {
+      found.add(
+          new Trait(
+              Trait.Kind.IDENTITY, "its release", namespace + "/" + chart.release(), chart.at()));
+    }
+    chart.values().forEach(file -> found.collect("", file));
+    Optional<Technology> product = ChartServer.of(chart, catalog).map(ChartServer::technology);
+    boolean isSwitchedOff =
+        found.traits.values().stream()
+            .anyMatch(it -> it.kind() == Trait.Kind.STORAGE && it.value().equals("false"));
+    boolean hasStorage =
+        found.showsStorage
+            || hasClaimValues
+            || (!isSwitchedOff && product.filter(Technology::stateful).isPresent());
+    return new Traits(Traits.Holder.of(hasStorage, product), List.copyOf(found.traits.values()));
+  }
+
+  static Traits of(KubernetesObject operated, boolean hasStorage, TechnologyLookup catalog) {
+    ValueTraits found = new ValueTraits(catalog);
+    operated.root().at("spec").ifPresent(spec -> found.collect("", spec));
+    Stream.of("spec.version", "spec.postgresql.version", "spec.kafka.version")
+        .flatMap(path -> operated.root().get(path).stream())
+        .forEach(
+            it ->
+                found.add(
+                    new Trait(
+                        Trait.Kind.IMAGE,
+                        Trait.MAIN,
+                        operated.kind().toLowerCase(Locale.ROOT) + ":" + it.written(),
+                        it.place())));
+    return new Traits(
+        hasStorage ? Traits.Holder.STORE : Traits.Holder.NONE, List.copyOf(found.traits.values()));
+  }
+
+  /** The files whose values win come first, so a path keeps its first value. */
+  private void add(Trait trait) {
+    traits.putIfAbsent(List.of(trait.kind(), trait.key()), trait);
+  }
+
+  private void collect(String parent, ConfigNode mapping) {
+    for (ConfigNode.Entry entry : mapping.entries()) {
+      String key = entry.key();
+      String path = parent.isEmpty() ? key : parent + "." + key;
+      ConfigNode value = entry.value();
+      if (IMAGE_KEYS.contains(key)) {
+        image(parent.isEmpty() ? Trait.MAIN : path, value);
+      } else if (!value.isScalar() || value.isNull()) {
+        collect(path, value);
+      } else if (PodTraits.USER_FIELDS.contains(key)) {
+        add(PodTraits.trait(Trait.Kind.USER, path, value));
+      } else if (NAME_KEYS.contains(key)) {
+        add(PodTraits.trait(Trait.Kind.IDENTITY, path, value));
+      } else if (value.flag().isPresent()
+          && (PERSISTENCE_SWITCH.matcher(path).matches() || isSwitchOfStore(parent, key))) {
+        showsStorage |= value.flag().orElseThrow();
+        add(PodTraits.trait(Trait.Kind.STORAGE, path, value));
+      }
+    }
+  }
+
+  /** {@code postgresql.enabled} switches a bundled store on or off. */
+  private boolean isSwitchOfStore(String parent, String key) {
+    return key.equals("enabled")
+        && catalog.byId(parent).filter(it -> it.stateful() && !it.isMonitoringOnly()).isPresent();
+  }
+
+  private void image(String key, ConfigNode value) {
+    Optional<ConfigNode> name = value.at("repository").or(() -> value.at("name"));
+    Optional<ConfigNode> tag =
+        value.at("tag").filter(it -> !it.isNull() && !it.written().isEmpty());
+    if (value.isScalar() && !value.isNull()) {
+      add(PodTraits.trait(Trait.Kind.IMAGE, key, value));
+    } else if (name.isPresent() || tag.isPresent()) {
+      String reference =
+          name.map(ConfigNode::written).orElse("") + tag.map(it -> ":" + it.written()).orElse("");
+      add(new Trait(Trait.Kind.IMAGE, key, reference, tag.or(() -> name).orElseThrow().place()));
+    }
+  }
+}
