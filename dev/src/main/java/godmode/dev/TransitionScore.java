@@ -1,64 +1,71 @@
 package godmode.dev;
 
-import godmode.core.analysis.transition.Revision;
-import godmode.core.analysis.transition.Transition;
 import godmode.core.analysis.transition.Transitions;
-import godmode.core.facts.upgrade.Effect;
-import godmode.core.judgment.review.Review;
+import godmode.core.judgment.report.ReportRequest;
 import godmode.engine.Engine;
+import godmode.engine.check.MergeCheck;
 import godmode.engine.session.Session;
 import godmode.engine.session.SessionRequest;
+import godmode.templates.failures.ChangeRelevance;
+import godmode.templates.failures.ChangeReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * Replays commits of public repositories and scores their transitions: {@code TransitionScore
- * CLONES ROUND [PATTERN]}. A transition is the harm that applying a commit does to a running
- * system, such as a database that no longer starts. ROUND selects one set of labelled rows.
+ * Replays commits of public repositories through the pre-merge check, and counts its answers:
+ * {@code TransitionScore CLONES ROUND [PATTERN]}. ROUND selects one set of labelled rows, and
+ * PATTERN those with a matching file name, repository, form or commit.
  *
  * <p>CLONES has one clone with its history per repository, named {@code OWNER+NAME}. Each commit is
- * compared with its first parent, as {@code check --since} does without configuration and without
- * downloaded charts or modules. Only the labelled paths are read. PATTERN selects the rows by their
- * repository, form or commit.
- *
- * <p>A dangerous commit is named if a component with a labelled name gets any effect but {@code
- * interrupts}, which only stops writes while the change is applied. Every transition of an ordinary
- * commit is false, unless the labels confirm it.
+ * compared with its first parent, with the configuration of {@code godmode init} and without
+ * downloaded charts or modules. Only the labelled paths are read.
  */
 public final class TransitionScore {
   private static final int SHORT_ID_LENGTH = 10;
+  private static final String CONFIG =
+      "schema: 1\nfail-on: error\nregressions: error\ntransitions: error\nenforce: [changes]\n";
 
   private final Engine engine = Engine.bundled();
   private final Path clones;
-  private int dangerousCount;
-  private int namedCount;
-
-  /** The number of dangerous commits for which the reported effect is also the labelled one. */
-  private int namedWithEffectCount;
-
-  private int ordinaryCount;
-
-  /** The number of ordinary commits with a transition that the labels confirm. */
-  private int withTrueTransition;
-
-  /** The number of ordinary commits with a transition that the labels do not confirm. */
-  private int withFalseTransition;
-
-  /**
-   * The number of ordinary commits with a possibly dangerous change that the files cannot decide.
-   */
-  private int withUnjudgedChange;
+  private final Map<String, Integer> counts = new TreeMap<>();
 
   private TransitionScore(Path clones) {
     this.clones = clones;
+  }
+
+  /** The check of one commit. */
+  private record Result(MergeCheck check, ReportRequest request) {
+    boolean blocks() {
+      return check.gate().blocksAny(check.review().findings());
+    }
+
+    boolean comments() {
+      return ChangeRelevance.isWorthAComment(check.review(), request);
+    }
+
+    /** The worst answer about the components whose names match. */
+    String answer(Pattern names) {
+      Predicate<String> isNamed = names.asPredicate();
+      Transitions all = check.transitions();
+      if (all.found().stream()
+          .anyMatch(it -> it.effect().isDangerous() && isNamed.test(it.component()))) {
+        return "dangerous";
+      } else if (all.unjudged().stream().anyMatch(it -> isNamed.test(it.component()))) {
+        return "check this";
+      }
+      return all.safe().stream().anyMatch(it -> isNamed.test(it.component())) ? "SAFE" : "MISSED";
+    }
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
@@ -68,13 +75,21 @@ public final class TransitionScore {
     }
     TransitionScore score = new TransitionScore(Path.of(args[0]).toAbsolutePath());
     Pattern rowFilter = Pattern.compile(args.length > 2 ? args[2] : "");
-    for (Table.Row commit : labels("dangerous-commits.tsv", args[1], rowFilter)) {
-      score.addDangerous(commit);
+    for (Table.Row label : labels("dangerous-commits.tsv", args[1], rowFilter)) {
+      score.replay(
+          label,
+          label.get("commit"),
+          1,
+          (commit, result) -> score.addDangerous(label, commit, result));
     }
-    for (Table.Row history : labels("ordinary-commits.tsv", args[1], rowFilter)) {
-      score.addOrdinary(history);
+    for (Table.Row label : labels("ordinary-commits.tsv", args[1], rowFilter)) {
+      score.replay(
+          label,
+          label.get("last"),
+          Integer.parseInt(label.get("commits")),
+          (commit, result) -> score.addOrdinary(label, commit, result));
     }
-    score.printTotals();
+    score.counts.forEach((what, count) -> System.out.printf("%4d %s%n", count, what));
   }
 
   private static List<Table.Row> labels(String file, String round, Pattern rowFilter)
@@ -85,91 +100,91 @@ public final class TransitionScore {
         .toList();
   }
 
-  private void addDangerous(Table.Row label) throws IOException, InterruptedException {
-    String commit = label.get("commit");
-    Transitions transitions =
-        Transitions.between(revision(label, commit + "^"), revision(label, commit));
-    Pattern componentPattern = Pattern.compile(label.get("names"), Pattern.CASE_INSENSITIVE);
-    List<Effect> effects =
-        transitions.found().stream()
-            .filter(it -> componentPattern.matcher(it.component()).find())
-            .map(Transition::effect)
-            .filter(effect -> effect != Effect.INTERRUPTS)
-            .toList();
-    dangerousCount++;
-    namedCount += effects.isEmpty() ? 0 : 1;
-    namedWithEffectCount +=
-        effects.stream().anyMatch(it -> it.word().equals(label.get("effect"))) ? 1 : 0;
-    print(effects.isEmpty() ? "MISSED" : "named", label, commit, transitions);
+  private void addDangerous(Table.Row label, String commit, Result result) {
+    String answer = result.answer(Pattern.compile(label.get("names"), Pattern.CASE_INSENSITIVE));
+    counts.merge("dangerous commits: " + answer, 1, Integer::sum);
+    print(answer, label, commit, result);
   }
 
-  private void addOrdinary(Table.Row label) throws IOException, InterruptedException {
-    // The row gives the last commit of a history, and how many commits to replay up to it.
-    List<String> commits =
-        git(
-                label,
-                "rev-list",
-                "--first-parent",
-                "--reverse",
-                "-" + label.get("commits"),
-                label.get("last"))
-            .lines()
-            .toList();
-    Revision before = revision(label, commits.get(0) + "^");
-    for (String commit : commits) {
-      Revision after = revision(label, commit);
-      Transitions transitions = Transitions.between(before, after);
-      ordinaryCount++;
-      withUnjudgedChange += transitions.unjudged().isEmpty() ? 0 : 1;
-      if (!transitions.found().isEmpty()) {
-        // The labels list abbreviated commit ids.
-        boolean isTrue = label.words("confirmed").stream().anyMatch(commit::startsWith);
-        withTrueTransition += isTrue ? 1 : 0;
-        withFalseTransition += isTrue ? 0 : 1;
-        print(isTrue ? "confirmed" : "FALSE", label, commit, transitions);
-      } else if (!transitions.isEmpty()) {
-        // The commit has no transition, but a change that could not be judged.
-        print("ordinary", label, commit, transitions);
-      }
-      before = after;
+  /** The labels confirm the few consecutive commits that are dangerous, by abbreviated ids. */
+  private void addOrdinary(Table.Row label, String commit, Result result) {
+    String kind =
+        label.words("confirmed").stream().anyMatch(commit::startsWith) ? "confirmed" : "ordinary";
+    String outcome = result.blocks() ? "blocked" : result.comments() ? "comment" : "silent";
+    counts.merge(kind + " commits: " + outcome, 1, Integer::sum);
+    if (result.comments() || kind.equals("confirmed")) {
+      print(kind + " " + outcome, label, commit, result);
     }
-    System.out.printf(
-        "replayed %s: its last revision has %d installations%n",
-        label.get("repository"), before.installations().size());
   }
 
-  /** Reviews a commit in a folder that has the name of its repository, as a clone would. */
-  private Revision revision(Table.Row label, String commit)
+  /** Checks the commits up to the last one in a work tree that has the name of the repository. */
+  private void replay(Table.Row label, String last, int count, BiConsumer<String, Result> action)
       throws IOException, InterruptedException {
+    Path clone = Launcher.checkout(clones, label.get("repository"));
     Path work = Files.createTempDirectory("history");
     try {
       Path root =
           Files.createDirectory(work.resolve(label.get("repository").replaceAll(".*/", "")));
-      String archive = work.resolve("files.tar").toString();
-      List<String> export = new ArrayList<>(List.of("archive", "--output=" + archive, commit));
-      export.addAll(label.words("paths"));
-      git(label, export.toArray(String[]::new));
-      output(root, List.of("tar", "-xf", archive));
-      Review review =
-          new Session(engine, SessionRequest.of(List.of(root), Clock.systemUTC())).review();
-      return Revision.of(review.designs(), review.topology());
-    } finally {
-      try (Stream<Path> paths = Files.walk(work)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
+      run(root, "git", "init", "-q");
+      // The first commit is only the base of the second.
+      List<String> commits =
+          run(clone, "git", "rev-list", "--first-parent", "--reverse", "-" + (count + 1), last)
+              .lines()
+              .toList();
+      for (String commit : commits) {
+        export(clone, commit, label.words("paths"), root);
+        if (!commit.equals(commits.get(0))) {
+          action.accept(commit, check(root));
         }
+        run(
+            root,
+            "git",
+            "-c",
+            "user.name=replay",
+            "-c",
+            "user.email=replay@example.invalid",
+            "commit",
+            "-q",
+            "--allow-empty",
+            "-m",
+            commit);
       }
+    } finally {
+      run(work.getParent(), "rm", "-rf", work.toString());
     }
   }
 
-  private String git(Table.Row label, String... arguments)
+  private static void export(Path clone, String commit, List<String> paths, Path root)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("git"));
-    command.addAll(List.of(arguments));
-    return output(Launcher.checkout(clones, label.get("repository")), command);
+    String archive = root.resolveSibling("files.tar").toString();
+    List<String> command =
+        new ArrayList<>(List.of("git", "archive", "--output=" + archive, commit));
+    command.addAll(paths);
+    run(clone, command.toArray(String[]::new));
+    run(root, "git", "rm", "-rqf", "--ignore-unmatch", ".");
+    run(root, "tar", "-xf", archive);
+    Files.writeString(
+        Files.createDirectories(root.resolve(".godmode")).resolve("config.yaml"), CONFIG);
+    run(root, "git", "add", "-Af");
   }
 
-  private static String output(Path folder, List<String> command)
+  private Result check(Path root) throws IOException {
+    Session session = new Session(engine, SessionRequest.of(List.of(root), Clock.systemUTC()));
+    MergeCheck check =
+        MergeCheck.of(
+            session,
+            session.review(),
+            new MergeCheck.Options(
+                Optional.empty(), Optional.empty(), Optional.of("HEAD"), /* preview= */ false));
+    return new Result(
+        check,
+        ReportRequest.WHOLE
+            .withGate(check.gate())
+            .withChanges(check.changes())
+            .withTransitions(check.transitions()));
+  }
+
+  private static String run(Path folder, String... command)
       throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(command)
@@ -183,30 +198,16 @@ public final class TransitionScore {
     return output;
   }
 
-  private static void print(
-      String verdict, Table.Row label, String commit, Transitions transitions) {
+  private static void print(String verdict, Table.Row label, String commit, Result result) {
     System.out.printf(
         "%s %s %s%n", verdict, label.get("repository"), commit.substring(0, SHORT_ID_LENGTH));
-    transitions.grouped().stream()
-        .map(transitionGroup -> transitionGroup.get(0))
+    ChangeReport report = new ChangeReport(result.check().review(), result.request());
+    report.entries().forEach(it -> System.out.printf("  %s: %s%n", it.label(), it.text()));
+    report
+        .otherFindings()
         .forEach(
-            transition ->
-                System.out.printf(
-                    "  %s %s: %s%n",
-                    transition.effect().word(), transition.component(), transition.message()));
-    transitions.unjudged().stream()
-        .map(it -> "  not judged %s: %s".formatted(it.component(), it.why()))
-        .distinct()
-        .forEach(System.out::println);
-  }
-
-  private void printTotals() {
-    System.out.printf(
-        "%d of %d dangerous commits are named, %d with the labelled effect%n",
-        namedCount, dangerousCount, namedWithEffectCount);
-    System.out.printf(
-        "Of %d ordinary commits, %d have a false transition, %d only true ones, and %d a change"
-            + " that is not judged%n",
-        ordinaryCount, withFalseTransition, withTrueTransition, withUnjudgedChange);
+            it ->
+                System.out.printf("  %s %s: %s%n", it.severity().word(), it.rule(), it.what()));
+    report.unread().forEach(it -> System.out.println("  not checked: " + it));
   }
 }
