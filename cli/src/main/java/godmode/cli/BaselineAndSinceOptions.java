@@ -109,12 +109,15 @@ final class BaselineAndSinceOptions {
     return progress.during(Phase.COMPARE, () -> MergeCheck.of(session, review, options));
   }
 
-  /**
-   * Whether the change does something dangerous, such as deleting a store, or makes something
-   * worse.
-   */
-  boolean hasTransitions(Session session) throws IOException {
-    return MergeCheck.hasTransitions(session, since);
+  /** The check of files that describe no component, for which a baseline has no use. */
+  MergeCheck compareWithoutComponents(Session session) throws IOException {
+    MergeCheck.Options options =
+        new MergeCheck.Options(
+            /* failOn= */ Optional.empty(),
+            /* baseline= */ Optional.empty(),
+            since,
+            /* preview= */ false);
+    return MergeCheck.of(session, session.review(), options);
   }
 
   /** Reports how many findings are known, and removes resolved ones from the baseline. */

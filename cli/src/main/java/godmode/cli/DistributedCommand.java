@@ -121,6 +121,27 @@ class DistributedCommand implements Callable<Integer> {
     }
   }
 
+  /** A change that deletes the last component is still reported. */
+  private boolean hasResultWithoutComponents(
+      Session session, List<ReviewSection> sections, OutputTargets outputs, PrintWriter out)
+      throws IOException {
+    MergeCheck check = comparisonOptions.compareWithoutComponents(session);
+    // By this comment, a CI job tells a change that breaks the last readable file from a repository
+    // that has nothing to review.
+    if (!check.hasEffects() && check.changes().filter(it -> it.breaksInput()).isPresent()) {
+      outputs
+          .only("markdown")
+          .write(
+              check.review(),
+              request(session, sections, List.of())
+                  .withGate(check.gate())
+                  .withChanges(check.changes()),
+              out);
+      out.flush();
+    }
+    return check.hasEffects();
+  }
+
   private int run(Progress progress, PrintWriter out, PrintWriter err) throws IOException {
     List<ReviewSection> sections =
         inputOptions.parts(
@@ -169,9 +190,8 @@ class DistributedCommand implements Callable<Integer> {
       }
     }
     Optional<BaselineFile> baseline = comparisonOptions.known(session);
-    // A change that deletes the last component is still reported.
     if (session.analysis().topology().isEmpty()
-        && (isDesignRun || !comparisonOptions.hasTransitions(session))) {
+        && (isDesignRun || !hasResultWithoutComponents(session, sections, outputs, out))) {
       return StandardErrorMessages.nothingFound(session, err).value();
     }
     Interview interview =

@@ -81,6 +81,11 @@ record OutputTargets(List<Output> outputs) {
         .allMatch(output -> output.writer().format().equals("text"));
   }
 
+  OutputTargets only(String format) {
+    return new OutputTargets(
+        outputs.stream().filter(it -> it.writer().format().equals(format)).toList());
+  }
+
   /** Writes every document. */
   void write(Review review, ReportRequest request, PrintWriter out) throws IOException {
     for (Output output : outputs) {

@@ -34,6 +34,26 @@ class LastStoreRunTest {
   }
 
   @Test
+  void without_components_only_a_change_that_breaks_a_file_gets_a_comment() throws Exception {
+    Repository repository =
+        new Repository(folder).with("compose.yaml", "services: {web: {image: acme/web}}\n");
+    try (Git git = Git.init().setDirectory(folder.toFile()).call()) {
+      SinceRunTest.commit(git, "first");
+    }
+
+    Repository.Run broken =
+        repository
+            .with("compose.yaml", "services: {")
+            .validate("--since=HEAD", "--format=markdown");
+    Repository.Run removed =
+        repository.without("compose.yaml").validate("--since=HEAD", "--format=markdown");
+
+    assertThat(broken.out()).contains("not valid YAML").doesNotContain("nothing to say");
+    assertThat(removed.out()).isEmpty();
+    assertThat(broken.code()).isEqualTo(removed.code()).isEqualTo(4);
+  }
+
+  @Test
   void a_plan_that_deletes_it_fails_the_check_without_a_revision() throws Exception {
     String plan =
         """

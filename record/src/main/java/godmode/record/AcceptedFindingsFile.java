@@ -12,6 +12,7 @@ import godmode.record.ValueSchema.Text;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads the accepted findings from {@code .godmode/accepted.yaml}. */
 public final class AcceptedFindingsFile {
@@ -31,6 +32,7 @@ public final class AcceptedFindingsFile {
                   "#.path",
                   new PathPattern(),
                   "a file that the finding points at, or a pattern: samples/**"),
+              row("#.for", TEXT, "the id of the only change that it accepts"),
               required("#.because", TEXT, "why, in words"),
               required("#.owner", TEXT, "who answers for it"),
               row("#.until", new Day(), "the last day on which it counts")));
@@ -76,6 +78,8 @@ public final class AcceptedFindingsFile {
         declared.text(index + ".component"),
         declared.text(index + ".subject"),
         declared.text(index + ".path"),
+        /* line= */ Optional.empty(),
+        declared.text(index + ".for"),
         text(declared, index + ".because"),
         text(declared, index + ".owner"),
         declared.text(index + ".until").map(LocalDate::parse),

@@ -3,7 +3,6 @@ package godmode.engine.check;
 import godmode.core.analysis.failure.ChangeDirection;
 import godmode.core.analysis.transition.Revision;
 import godmode.core.analysis.transition.Transitions;
-import godmode.core.judgment.change.ChangeFindings;
 import godmode.core.judgment.report.FailureChangesSinceRevision;
 import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.MergeGate;
@@ -51,19 +50,13 @@ public record MergeCheck(
       boolean preview) {}
 
   /**
-   * Whether files without any component still need a check: the change or the plan may delete the
+   * Whether there is a result even without any component: the change or the plan may delete the
    * last store or only a disk, or weaken a workload of an unknown operator.
    */
-  public static boolean hasTransitions(Session session, Optional<String> since) throws IOException {
-    Options options =
-        new Options(
-            /* failOn= */ Optional.empty(),
-            /* baseline= */ Optional.empty(),
-            since,
-            /* preview= */ false);
-    MergeCheck check = of(session, session.review(), options);
-    return !check.transitions.found().isEmpty()
-        || check.changes.stream()
+  public boolean hasEffects() {
+    return !transitions.found().isEmpty()
+        || !transitions.unjudged().isEmpty()
+        || changes.stream()
             .flatMap(it -> it.changes().stream())
             .anyMatch(it -> it.direction() == ChangeDirection.WORSE);
   }
@@ -103,88 +96,30 @@ public record MergeCheck(
         revision
             .map(RevisionComparison::transitions)
             .orElseGet(() -> Transitions.planned(Revision.of(review.designs(), review.topology())));
-    DevelopmentEnvironments development =
-        new DevelopmentEnvironments(session.analysis(), session.config());
-    List<Finding> dangers = dangers(session, transitions);
-    List<Finding> findingsAboutChange =
-        Stream.concat(
-                changes.stream().flatMap(it -> regressions(session, it).stream()), dangers.stream())
-            .toList();
-    Review reviewWithNotices = revision.map(it -> review.withNotices(it.notices())).orElse(review);
-    Review completeReview =
-        findingsAboutChange.isEmpty()
-            ? reviewWithNotices
-            : session
-                .reviewer()
-                .adding(
-                    reviewWithNotices,
-                    findingsAboutChange.stream().map(development::graded).toList(),
-                    ChangeFindings.followsFrom(transitions));
+    FindingsAboutChange aboutChange =
+        new FindingsAboutChange(session, review.topology(), revision, transitions);
+    Set<String> advisory =
+        Stream.concat(unenforced(review, session.config()), aboutChange.advisoryFingerprints())
+            .collect(Collectors.toSet());
     return new MergeCheck(
-        completeReview,
-        new MergeGate(
-            failOn,
-            previous,
-            hiddenFingerprints,
-            advisoryFingerprints(
-                session.config(), completeReview, transitions, dangers, development)),
-        changes.map(
-            it -> it.withNotes(development.notes(unaccepted(findingsAboutChange, completeReview)))),
+        aboutChange.addTo(revision.map(it -> review.withNotices(it.notices())).orElse(review)),
+        new MergeGate(failOn, previous, hiddenFingerprints, advisory, aboutChange.notes()),
+        changes.map(it -> it.withNotes(aboutChange.developmentNotes())),
         transitions);
-  }
-
-  private static List<Finding> dangers(Session session, Transitions transitions) {
-    Severity configured = session.config().transitions().orElse(Severity.WARNING);
-    return ChangeFindings.dangers(
-        transitions, session.reviewer().capped(Transitions.RULE, configured));
   }
 
   /**
    * Returns the fingerprints of the findings that never fail the check. An upgrade of godmode must
    * not break a pipeline, so these kinds of findings block only if the configuration opts in.
    */
-  private static Set<String> advisoryFingerprints(
-      Config config,
-      Review review,
-      Transitions transitions,
-      List<Finding> dangers,
-      DevelopmentEnvironments development) {
+  private static Stream<String> unenforced(Review review, Config config) {
     // An opt-in source is a kind of fact that was added after the rules which read it.
-    Stream<Finding> unenforced =
-        review.findings().stream()
-            .filter(
-                it ->
-                    it.isOnlyInFoundDeployments()
-                        || !config.enforced().containsAll(OptInSource.of(it, review.topology())));
-    Set<String> unenforcedDangers =
-        config.enforced().contains(OptInSource.CHANGES)
-            ? Set.of()
-            : ChangeFindings.optIn(transitions);
-    // A dangerous change blocks only if the configuration has the key "transitions", and never in
-    // development environments.
-    Stream<Finding> tolerated =
-        dangers.stream()
-            .filter(
-                danger ->
-                    config.transitions().isEmpty()
-                        || unenforcedDangers.contains(danger.fingerprint())
-                        || development.areForDevelopment(danger.environments()));
-    return Stream.concat(unenforced, tolerated)
-        .map(Finding::fingerprint)
-        .collect(Collectors.toSet());
-  }
-
-  private static List<Finding> regressions(Session session, FailureChangesSinceRevision changes) {
-    return ChangeFindings.regressions(
-        changes.changes(),
-        session.reviewer().capped(ChangeFindings.REGRESSION, session.config().regressions()));
-  }
-
-  private static List<Finding> unaccepted(List<Finding> findings, Review review) {
-    // The review lists only the findings that nobody has accepted.
-    Set<String> openFingerprints =
-        review.findings().stream().map(Finding::fingerprint).collect(Collectors.toSet());
-    return findings.stream().filter(it -> openFingerprints.contains(it.fingerprint())).toList();
+    return review.findings().stream()
+        .filter(
+            it ->
+                it.isOnlyInFoundDeployments()
+                    || !config.enforced().containsAll(OptInSource.of(it, review.topology())))
+        .map(Finding::fingerprint);
   }
 
   /** The current names of the rules that the configuration mentions. */

@@ -44,6 +44,7 @@ import java.util.stream.Stream;
  * @param changes how the effects of failures differ from those in the revision
  * @param transitions what deploying the current files does to a system that runs the revision
  * @param touched fingerprints of the current findings with evidence on a changed line
+ * @param acceptances those that the change adds or edits
  * @param notices about the charts, modules and submodules that were left out of the comparison
  */
 public record RevisionComparison(
@@ -51,6 +52,7 @@ public record RevisionComparison(
     FailureChangesSinceRevision changes,
     Transitions transitions,
     Set<String> touched,
+    AddedAcceptances acceptances,
     List<RunNotice> notices) {
   /** How many digits of a commit ID reports show. */
   private static final int SHORT_ID = 10;
@@ -147,6 +149,7 @@ public record RevisionComparison(
             .filter(finding -> finding.places().stream().anyMatch(changedLines::touches))
             .map(Finding::fingerprint)
             .collect(Collectors.toSet()),
+        AddedAcceptances.between(earlierSession, session, editedFiles, changedLines),
         Stream.concat(
                 incomparableDownloads.stream().map(item -> notCompared(item, revision)),
                 uncomparedSubmodules.stream()

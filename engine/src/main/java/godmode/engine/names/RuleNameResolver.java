@@ -65,6 +65,7 @@ public record RuleNameResolver(List<Rule> rules) {
         acceptance.subject(),
         acceptance.path(),
         acceptance.line(),
+        acceptance.change(),
         acceptance.because(),
         acceptance.owner(),
         acceptance.until(),

@@ -210,7 +210,7 @@ final class Repositories {
     MergeCheck check = translateErrors(() -> mergeCheck(session, request.since()));
     // A change that deletes the last component leaves nothing to detect, but it must still be
     // reported.
-    if (session.analysis().topology().isEmpty() && check.transitions().found().isEmpty()) {
+    if (session.analysis().topology().isEmpty() && !check.hasEffects()) {
       throw Refused.of(Code.NOT_FOUND, "path", whyEmpty(session));
     }
     return Views.review(check);

@@ -138,7 +138,7 @@ public final class ChangedLines {
   /**
    * Maps a line of the old revision to the new one; a changed line maps to the start of its hunk.
    */
-  private SourceLocation inNewRevision(SourceLocation oldPlace) {
+  public SourceLocation inNewRevision(SourceLocation oldPlace) {
     int shift = 0;
     for (Edit edit : edits(oldPlace.file())) {
       if (oldPlace.line() <= edit.getBeginA()) {

@@ -4,7 +4,6 @@ import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.review.Acceptance;
-import godmode.core.judgment.review.AcceptedFinding;
 import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.FindingPolicy;
 import godmode.core.judgment.review.Review;
@@ -20,7 +19,7 @@ import godmode.record.Config;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /** Reviews a system and applies the project's acceptances, from accepted.yaml and from comments. */
@@ -122,30 +121,9 @@ public final class AcceptanceApplyingReviewer {
     return severity.atLeast(ceiling) ? ceiling : severity;
   }
 
-  /**
-   * Adds findings that no rule produced, and applies the acceptances to them.
-   *
-   * @param covers whether accepting the first finding also accepts the second
-   */
-  public Review adding(
-      Review review, List<Finding> extraFindings, BiPredicate<Finding, Finding> covers) {
-    FindingPolicy policyWithInline =
-        with(InlineAcceptances.of(snapshot, extraFindings, engine.rules()));
-    List<Finding> findings = new ArrayList<>();
-    List<AcceptedFinding> accepted = new ArrayList<>();
-    for (Finding finding : extraFindings) {
-      policyWithInline
-          .acceptanceOf(finding)
-          .or(
-              () ->
-                  accepted.stream()
-                      .filter(it -> covers.test(it.finding(), finding))
-                      .map(AcceptedFinding::acceptance)
-                      .findFirst())
-          .ifPresentOrElse(
-              it -> accepted.add(new AcceptedFinding(finding, it)), () -> findings.add(finding));
-    }
-    return review.withFindings(findings, accepted);
+  /** The valid acceptances of accepted.yaml, and those of the comments in these files. */
+  public List<Acceptance> acceptancesWith(SortedSet<String> files) {
+    return with(InlineAcceptances.in(files, snapshot, engine.rules())).accepted();
   }
 
   private FindingPolicy with(InlineAcceptances inline) {

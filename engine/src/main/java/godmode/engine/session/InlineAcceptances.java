@@ -34,12 +34,13 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
       Pattern.compile("(?:#|//|/\\*|\\*|<!--|!)\\s*godmode:accept\\b(.*)$");
 
   /**
-   * Matches {@code RULE until 2027-01-31 because REASON}. The groups are the rule, the optional
-   * date and the reason, without the end of a block comment.
+   * Matches {@code RULE for CHANGE until 2027-01-31 because REASON}, in which the change and the
+   * day are optional. The reason excludes the end of a block comment.
    */
   private static final Pattern ARGUMENTS =
       Pattern.compile(
-          "\\s+([a-z0-9-]+)(?:\\s+until\\s+(\\S+))?\\s+because\\s+(\\S.*?)\\s*(?:\\*/|-->)?\\s*");
+          "\\s+(?<rule>[a-z0-9-]+)(?:\\s+for\\s+(?<change>\\S+))?(?:\\s+until\\s+(?<day>\\S+))?"
+              + "\\s+because\\s+(?<reason>\\S.*?)\\s*(?:\\*/|-->)?\\s*");
 
   /** Matches a blank line, or one that holds only a comment. */
   private static final Pattern COMMENT_OR_BLANK =
@@ -52,6 +53,11 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
       RepositorySnapshot snapshot, List<Finding> findings, RuleNameResolver rules) {
     SortedSet<String> files = new TreeSet<>();
     findings.forEach(finding -> finding.places().forEach(place -> files.add(place.file())));
+    return in(files, snapshot, rules);
+  }
+
+  static InlineAcceptances in(
+      SortedSet<String> files, RepositorySnapshot snapshot, RuleNameResolver rules) {
     List<Acceptance> acceptances = new ArrayList<>();
     List<RunNotice> notices = new ArrayList<>();
     for (String file : files) {
@@ -95,19 +101,19 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
       RuleNameResolver rules,
       List<Acceptance> acceptances,
       List<RunNotice> notices) {
-    Optional<Rule> rule = rules.find(arguments.group(1));
+    Optional<Rule> rule = rules.find(arguments.group("rule"));
     if (rule.isEmpty()) {
       notices.add(
-          new RunNotice(at + ": " + rules.unknown(arguments.group(1)), /* defect= */ false));
+          new RunNotice(at + ": " + rules.unknown(arguments.group("rule")), /* defect= */ false));
       return;
     }
     Optional<LocalDate> until;
     try {
-      until = Optional.ofNullable(arguments.group(2)).map(LocalDate::parse);
+      until = Optional.ofNullable(arguments.group("day")).map(LocalDate::parse);
     } catch (DateTimeException noDay) {
       notices.add(
           new RunNotice(
-              at + ": '" + arguments.group(2) + "' is no day; write it as 2027-01-31",
+              at + ": '" + arguments.group("day") + "' is no day; write it as 2027-01-31",
               /* defect= */ false));
       return;
     }
@@ -118,7 +124,8 @@ record InlineAcceptances(List<Acceptance> acceptances, List<RunNotice> notices) 
             /* subject= */ Optional.empty(),
             Optional.of(at.file()),
             Optional.of(acceptedLine),
-            arguments.group(3),
+            Optional.ofNullable(arguments.group("change")),
+            arguments.group("reason"),
             /* owner= */ "",
             until,
             at));

@@ -10,6 +10,9 @@ regressions: error
 # With --since or a Terraform plan: the severity of a change that is dangerous to apply.
 transitions: error
 
+# Newer kinds of findings that fail the check. With not-judged, each "check this" fails it, too.
+enforce: [changes]
+
 # Known findings, which do not fail. Update with 'godmode distributed --validate --write-baseline'.
 baseline: .godmode/baseline.json
 

@@ -65,7 +65,10 @@ public record ChangeEntry(Consequence row, List<String> details, List<Finding> f
     Optional<String> severity = row.finding().map(it -> it.severity().word());
     return switch (row.kind()) {
       case TRANSITION, EMPTY_START -> severity.orElse(row.isAccepted() ? "accepted" : "note");
-      case UNJUDGED -> "check this";
+      case UNJUDGED ->
+          severity
+              .map("check this (%s)"::formatted)
+              .orElse(row.isAccepted() ? "accepted" : "check this");
       case SAFE -> "safe";
       case WORSE_FOR_STORE, WORSE_FOR_USERS ->
           severity.map("worse (%s)"::formatted).orElse("worse");

@@ -1,6 +1,5 @@
 package godmode.templates.failures;
 
-import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.UnreadInput;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.change.ChangeFindings;
@@ -203,26 +202,19 @@ public final class ChangeReport {
 
   private Optional<String> whyNoneBlocks(List<ChangeEntry> entries) {
     List<Finding> open = entries.stream().flatMap(it -> it.row().finding().stream()).toList();
-    if (open.isEmpty() || !open.stream().allMatch(request.gate()::isAdvisory)) {
-      return Optional.empty();
+    List<String> sentences = new ArrayList<>();
+    for (String note :
+        open.stream().flatMap(it -> request.gate().notesOn(it).stream()).distinct().toList()) {
+      List<Finding> meant =
+          open.stream().filter(it -> request.gate().notesOn(it).contains(note)).toList();
+      String places =
+          meant.stream()
+              .flatMap(it -> it.places().stream().limit(1))
+              .map(Object::toString)
+              .distinct()
+              .collect(Collectors.joining(", "));
+      sentences.add(meant.size() == open.size() ? note : "For " + places + ": " + note);
     }
-    List<Environment> environments =
-        open.stream().flatMap(it -> it.environments().stream()).toList();
-    if (environments.stream().allMatch(Environment::isFound)) {
-      return Optional.of(
-          "This fails no check until .godmode/config.yaml has it under 'deployments'.");
-    }
-    if (!environments.stream().allMatch(Environment::isForDevelopment)) {
-      return Optional.of(
-          "This fails no check until you set 'transitions: error' in .godmode/config.yaml.");
-    }
-    // The notes say the same, with the reason for the guess.
-    return !notes().isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "This fails no check, because the environment seems to be for development. To"
-                + " change that, set 'production: ["
-                + environments.get(0).base()
-                + "]' and 'transitions: error' in .godmode/config.yaml.");
+    return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
   }
 }

@@ -5,6 +5,7 @@ import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.report.ReportWriter;
 import godmode.core.judgment.review.Finding;
+import godmode.core.judgment.review.MergeGate;
 import godmode.core.judgment.review.Review;
 import godmode.templates.FindingLocation;
 import godmode.templates.UntrustedTextEscaper;
@@ -40,14 +41,14 @@ public final class CheckstyleReport implements ReportWriter {
         (file, findings) -> {
           xml.open("file", "name", UntrustedTextEscaper.line(file));
           findings.sort((a, b) -> a.at().compareTo(b.at()));
-          findings.forEach(located -> writeError(xml, located));
+          findings.forEach(located -> writeError(xml, located, request.gate()));
           xml.close();
         });
     xml.close();
     out.append(xml.document());
   }
 
-  private static void writeError(XmlWriter xml, Located located) {
+  private static void writeError(XmlWriter xml, Located located, MergeGate gate) {
     Finding finding = located.finding();
     xml.empty(
         "error",
@@ -60,7 +61,8 @@ public final class CheckstyleReport implements ReportWriter {
         "message",
         UntrustedTextEscaper.line(finding.what())
             + ". Fix: "
-            + UntrustedTextEscaper.line(finding.fix()),
+            + UntrustedTextEscaper.line(
+                (finding.fix() + " " + String.join(" ", gate.notesOn(finding))).strip()),
         "source",
         "godmode." + finding.rule());
   }

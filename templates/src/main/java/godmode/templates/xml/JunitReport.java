@@ -138,8 +138,16 @@ public final class JunitReport implements ReportWriter {
               : gate.shows(finding)
                   ? "does not fail the build"
                   : "from a preview rule, which --preview switches on";
+      String notes = String.join(" ", gate.notesOn(finding));
       writeSkipped(
-          xml, finding, finding.severity().word() + ", " + why + ": " + line(finding.what()));
+          xml,
+          finding,
+          finding.severity().word()
+              + ", "
+              + why
+              + ": "
+              + line(finding.what())
+              + (notes.isEmpty() ? "" : ". " + line(notes)));
       return;
     }
     openTestCase(xml, finding);

@@ -11,6 +11,9 @@
 <#list c.row.steps><ol><#items as step><li>${step}</li></#items></ol></#list>
 <#list facts.findingsOf(report.problems()[c?index]) as f><@findings.finding f/></#list>
 </#list>
+<#list report.sections() as part><#if part.whyNoneBlocks.isPresent()>
+<p class="by">${part.whyNoneBlocks.get()}</p>
+</#if></#list>
 <#list report.unread() as line>
 <p><span class="status none">not checked</span> ${line}</p>
 </#list>

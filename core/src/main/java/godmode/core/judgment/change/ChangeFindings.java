@@ -4,6 +4,7 @@ import godmode.core.analysis.failure.Change;
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.analysis.transition.Transition;
 import godmode.core.analysis.transition.Transitions;
+import godmode.core.analysis.transition.UnjudgedChange;
 import godmode.core.facts.fact.Confidence;
 import godmode.core.facts.fact.FactOrigin;
 import godmode.core.facts.fact.InferenceLevel;
@@ -15,13 +16,10 @@ import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.Severity;
 import godmode.core.judgment.review.SupportingFact;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +29,10 @@ import java.util.stream.Stream;
  */
 public final class ChangeFindings {
   public static final String REGRESSION = "failure-regression";
+  public static final String UNJUDGED = "unjudged-change";
+
+  /** The hexadecimal digits in the id of a change. */
+  private static final int ID_DIGITS = 8;
 
   private ChangeFindings() {}
 
@@ -55,37 +57,52 @@ public final class ChangeFindings {
   }
 
   /** One finding for each dangerous transition, with all environments in which it occurs. */
-  public static List<Finding> dangers(Transitions transitions, Severity severity) {
+  public static List<TransitionFinding> dangers(Transitions transitions, Severity severity) {
     return transitions.grouped().stream()
         .filter(it -> it.get(0).effect().isDangerous())
-        .map(it -> danger(it, severity))
+        .map(
+            alike ->
+                new TransitionFinding(
+                    danger(alike, severity),
+                    id(
+                        Stream.concat(
+                            alike.stream().map(ChangeFindings::fingerprint),
+                            texts(alike.get(0).values()))),
+                    alike.stream().allMatch(Transition::isOptIn),
+                    alike.get(0).effect() == Effect.STARTS_EMPTY))
         .toList();
   }
 
-  /** The fingerprints of the dangers that block only with {@code enforce: [changes]}. */
-  public static Set<String> optIn(Transitions transitions) {
-    Set<String> fingerprints = new HashSet<>();
-    transitions.found().forEach(it -> fingerprints.add(fingerprint(it)));
-    transitions.grouped().stream()
-        .filter(alike -> !alike.stream().allMatch(Transition::isOptIn))
-        .forEach(alike -> fingerprints.remove(fingerprint(alike.get(0))));
-    return fingerprints;
+  /** One finding for each change that the files do not show well enough to judge. */
+  public static List<TransitionFinding> doubts(Transitions transitions, Severity severity) {
+    return Grouping.by(transitions.unjudged().stream(), it -> List.of(it.component(), it.why()))
+        .map(
+            alike ->
+                new TransitionFinding(
+                    doubt(alike, severity),
+                    id(alike.stream().map(ChangeFindings::fingerprint)),
+                    /* isOptIn= */ false,
+                    /* startsEmpty= */ false))
+        .toList();
   }
 
-  /**
-   * Whether accepting a regression covers a danger. Whoever accepts that a line takes the volume
-   * from a store need not also accept that the store then starts empty.
-   */
-  public static BiPredicate<Finding, Finding> followsFrom(Transitions transitions) {
-    Set<String> emptyStarts =
-        transitions.found().stream()
-            .filter(it -> it.effect() == Effect.STARTS_EMPTY)
-            .map(ChangeFindings::fingerprint)
-            .collect(Collectors.toSet());
-    return (regression, danger) ->
-        regression.rule().equals(REGRESSION)
-            && emptyStarts.contains(danger.fingerprint())
-            && Problem.Cause.of(danger).equals(Problem.Cause.of(regression));
+  private static Finding doubt(List<UnjudgedChange> alike, Severity severity) {
+    UnjudgedChange first = alike.get(0);
+    return new Finding(
+        UNJUDGED,
+        ChecklistItem.REPLICATION_TOPOLOGY,
+        severity,
+        Confidence.CERTAIN,
+        first.component(),
+        /* subject= */ first.component(),
+        first.component() + ": " + first.why(),
+        "The files do not show whether this change is safe for the data.",
+        "Check the change. If it is safe, add '" + acceptance(UNJUDGED) + "' to this line.",
+        Consequence.environments(alike, UnjudgedChange::environment),
+        facts("change", alike.stream().map(UnjudgedChange::at).toList(), "transition-analysis")
+            .distinct()
+            .toList(),
+        fingerprint(first));
   }
 
   private static Finding regression(List<Change> changes, Severity severity) {
@@ -155,6 +172,24 @@ public final class ChangeFindings {
   static String fingerprint(Transition it) {
     return hash(
         Transitions.RULE, it.component(), it.environment().name(), it.effect().word(), it.topic());
+  }
+
+  static String fingerprint(UnjudgedChange it) {
+    return hash(UNJUDGED, it.component(), it.environment().name(), it.why());
+  }
+
+  private static String id(Stream<String> parts) {
+    return "change-" + hash(parts.toArray(String[]::new)).substring(0, ID_DIGITS);
+  }
+
+  /** Other objects, such as a rule of the catalog, need not print alike in every run. */
+  private static Stream<String> texts(Object value) {
+    if (value instanceof List<?> list) {
+      return list.stream().flatMap(ChangeFindings::texts);
+    }
+    return value instanceof String || value instanceof Number || value instanceof Boolean
+        ? Stream.of(value.toString())
+        : Stream.empty();
   }
 
   /** A name-based UUID is an MD5 hash, of which the first 64 bits are enough. */

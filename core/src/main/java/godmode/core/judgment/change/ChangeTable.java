@@ -123,33 +123,29 @@ public final class ChangeTable {
 
   private void addUnjudged(List<UnjudgedChange> alike) {
     UnjudgedChange first = alike.get(0);
-    addRemark(
-        Kind.UNJUDGED,
-        first.component(),
-        first.why(),
-        Consequence.environments(alike, UnjudgedChange::environment),
-        first.at());
+    Predicate<Finding> isSame = it -> it.fingerprint().equals(ChangeFindings.fingerprint(first));
+    rows.add(
+        new Consequence(
+            Kind.UNJUDGED,
+            first.component(),
+            first.component() + ": " + first.why(),
+            Consequence.environments(alike, UnjudgedChange::environment),
+            Optional.of(first.at()),
+            List.of(),
+            take(isSame),
+            accepted.stream().anyMatch(isSame),
+            List.of()));
   }
 
   private void addSafe(List<SafeChange> alike) {
     SafeChange first = alike.get(0);
-    addRemark(
-        Kind.SAFE,
-        first.component(),
-        first.why(),
-        Consequence.environments(alike, SafeChange::environment),
-        first.at());
-  }
-
-  private void addRemark(
-      Kind kind, String component, String why, List<Environment> environments, SourceLocation at) {
     rows.add(
         new Consequence(
-            kind,
-            component,
-            component + ": " + why,
-            environments,
-            Optional.of(at),
+            Kind.SAFE,
+            first.component(),
+            first.component() + ": " + first.why(),
+            Consequence.environments(alike, SafeChange::environment),
+            Optional.of(first.at()),
             List.of(),
             Optional.empty(),
             /* isAccepted= */ false,

@@ -3,6 +3,7 @@ package godmode.core.judgment.review;
 import godmode.core.assembly.evidence.FilePattern;
 import godmode.core.facts.fact.SourceLocation;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param subject the lock, topic, operation or component that the finding is about
  * @param path a file that the finding points at, or a pattern for such files
  * @param line the line that the finding points at; then the path is that of one file
+ * @param change the id of the only change that it accepts, which users write after {@code for}
  * @param because the reason
  * @param owner who is responsible; empty for the author of an inline comment
  * @param until the last day on which it is valid
@@ -25,11 +27,12 @@ public record Acceptance(
     Optional<String> subject,
     Optional<String> path,
     Optional<Integer> line,
+    Optional<String> change,
     String because,
     String owner,
     Optional<LocalDate> until,
     SourceLocation at) {
-  /** Creates an acceptance without a line. */
+  /** Creates an acceptance that names no line and no change. */
   public Acceptance(
       String rule,
       Optional<String> component,
@@ -39,12 +42,31 @@ public record Acceptance(
       String owner,
       Optional<LocalDate> until,
       SourceLocation at) {
-    this(rule, component, subject, path, Optional.empty(), because, owner, until, at);
+    this(
+        rule,
+        component,
+        subject,
+        path,
+        Optional.empty(),
+        Optional.empty(),
+        because,
+        owner,
+        until,
+        at);
   }
 
   /** Whether it is still valid on a day. */
   public boolean isValidOn(LocalDate day) {
     return until.filter(day::isAfter).isEmpty();
+  }
+
+  /** Whether both say the same, wherever they stand and whichever file they point at. */
+  public boolean saysTheSameAs(Acceptance other) {
+    return wording().equals(other.wording());
+  }
+
+  private List<?> wording() {
+    return List.of(rule, component, subject, change, because, owner, until);
   }
 
   /** Whether it matches the finding. */
@@ -65,6 +87,7 @@ public record Acceptance(
 
   private boolean matchesIgnoringPath(Finding finding, FormerNames formerNames) {
     return rule.equals(finding.rule())
+        && (change.isEmpty() || finding.isAboutChange())
         && component
             .map(acceptedComponent -> formerNames.matches(acceptedComponent, finding.component()))
             .orElse(true)
@@ -93,6 +116,7 @@ public record Acceptance(
             .map(patternText -> patternText.substring(folder.length()));
     return relativePath.isEmpty()
         ? this
-        : new Acceptance(rule, component, subject, relativePath, line, because, owner, until, at);
+        : new Acceptance(
+            rule, component, subject, relativePath, line, change, because, owner, until, at);
   }
 }

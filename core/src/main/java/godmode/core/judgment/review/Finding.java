@@ -87,9 +87,8 @@ public record Finding(
 
   /** Whether it is about the change from one revision to another, and not about one revision. */
   public boolean isAboutChange() {
-    // Only these two rules compare revisions: one reports that a failure has become worse, the
-    // other a dangerous change.
-    return rule.equals("failure-regression") || rule.equals(Transitions.RULE);
+    // Only these rules compare revisions.
+    return List.of("failure-regression", Transitions.RULE, "unjudged-change").contains(rule);
   }
 
   /** This finding with its fingerprint. */
@@ -130,8 +129,12 @@ public record Finding(
   }
 
   /** This finding with one more sentence in its reason. */
-  Finding explainedFurther(String sentence) {
+  public Finding explainedFurther(String sentence) {
     return lowered(severity, sentence);
+  }
+
+  public Finding withSeverity(Severity other) {
+    return with(other, because, remedy, environments, supportingFacts, fingerprint, counterexample);
   }
 
   /** This finding with a milder severity, and one more sentence that gives the reason. */

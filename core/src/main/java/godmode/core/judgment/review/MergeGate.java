@@ -1,6 +1,7 @@
 package godmode.core.judgment.review;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,12 +13,15 @@ import java.util.Set;
  * @param hidden fingerprints of the findings that are not shown because their rule is not stable
  *     enough
  * @param advisory fingerprints of the findings that are shown and never block
+ * @param notes for findings about a change: why they fail no check, and why an acceptance does not
+ *     count
  */
 public record MergeGate(
     Optional<Severity> failOn,
     Optional<PreviousFindings> comparison,
     Set<String> hidden,
-    Set<String> advisory) {
+    Set<String> advisory,
+    Map<Finding, List<String>> notes) {
   /** Blocks on every error. */
   public static final MergeGate STANDARD =
       new MergeGate(Optional.of(Severity.ERROR), Optional.empty());
@@ -25,12 +29,13 @@ public record MergeGate(
   public MergeGate {
     hidden = Set.copyOf(hidden);
     advisory = Set.copyOf(advisory);
+    notes = Map.copyOf(notes);
   }
 
   /** A gate at which every finding that is shown can block. */
   public MergeGate(
       Optional<Severity> failOn, Optional<PreviousFindings> comparison, Set<String> hidden) {
-    this(failOn, comparison, hidden, Set.of());
+    this(failOn, comparison, hidden, Set.of(), Map.of());
   }
 
   /** A gate that shows all findings. */
@@ -51,6 +56,10 @@ public record MergeGate(
   /** Whether this finding cannot block, because the configuration has not asked for its kind. */
   public boolean isAdvisory(Finding finding) {
     return advisory.contains(finding.fingerprint());
+  }
+
+  public List<String> notesOn(Finding finding) {
+    return notes.getOrDefault(finding, List.of());
   }
 
   /** Whether this finding blocks a merge. */

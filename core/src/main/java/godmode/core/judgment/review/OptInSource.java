@@ -21,7 +21,8 @@ public enum OptInSource {
       "findings that rest on App Service plans, spot capacity or instances with unknown names"),
   NAMES("findings about services, stores and built folders whose names suggest something else"),
   CHANGES(
-      "the newer kinds of dangerous changes, and those under an acceptance for an earlier change");
+      "the newer kinds of dangerous changes, and those under an acceptance for an earlier change"),
+  NOT_JUDGED("changes that the files do not show well enough to judge");
 
   /** The findings that rest on this source, as a noun phrase. */
   private final String findings;

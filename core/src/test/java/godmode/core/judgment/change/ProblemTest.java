@@ -74,7 +74,7 @@ class ProblemTest {
   private static List<Problem> problems(List<Change> changes, Transition... found) {
     Transitions transitions = new Transitions(List.of(found), List.of());
     List<Finding> findings = new ArrayList<>(ChangeFindings.regressions(changes, Severity.ERROR));
-    findings.addAll(ChangeFindings.dangers(transitions, Severity.WARNING));
+    ChangeFindings.dangers(transitions, Severity.WARNING).forEach(it -> findings.add(it.finding()));
     return Problem.allOf(
         new ChangeTable(changes, transitions, List.of(), findings, List.of()).rows(),
         List.of(),
@@ -138,7 +138,10 @@ class ProblemTest {
     Transitions both =
         new Transitions(
             List.of(transition(Effect.REJECTED, 4), transition(Effect.REJECTED, 8)), List.of());
-    List<Finding> findings = ChangeFindings.dangers(both, Severity.ERROR);
+    List<Finding> findings =
+        ChangeFindings.dangers(both, Severity.ERROR).stream()
+            .map(TransitionFinding::finding)
+            .toList();
 
     List<Consequence> rows =
         new ChangeTable(List.of(), both, List.of(), findings.subList(1, 2), findings.subList(0, 1))

@@ -1,0 +1,263 @@
+package godmode.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import godmode.engine.operation.Operations;
+import godmode.engine.operation.RequestJson;
+import godmode.engine.operation.ReviewResponse;
+import godmode.engine.operation.Workspace;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.jgit.api.Git;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An acceptance covers one transition, and the configuration decides what else fails a check. */
+class ChangeAcceptanceRunTest {
+  private static final String CONFIG = ".godmode/config.yaml";
+  private static final String ACCEPTED = ".godmode/accepted.yaml";
+  private static final String RELEASED = "schema: 1\nregressions: error\ntransitions: error\n";
+  private static final String COMMENT = "# godmode:accept dangerous-change because we migrate";
+  private static final String ENTRY =
+      "- {rule: dangerous-change, because: we migrate, owner: ops}\n";
+  private static final String HOW_TO_BLOCK = "fails no check until you set 'enforce: [changes]'";
+
+  @TempDir private Path folder;
+  private Repository shop;
+
+  @BeforeEach
+  void enforceChanges() throws Exception {
+    shop = new Repository(folder).with(CONFIG, RELEASED + "enforce: [changes]\n");
+  }
+
+  private static String service(String name, int version, String comment) {
+    return "  %s:\n    image: postgres:%d %s\n    volumes: ['%s:/var/lib/postgresql/data']\n"
+        .formatted(name, version, comment, name);
+  }
+
+  private void compose(String... services) throws Exception {
+    shop.with("compose.yaml", "name: shop\nservices:\n" + String.join("", services));
+  }
+
+  private void commit() throws Exception {
+    try (Git git = Git.init().setDirectory(folder.toFile()).call()) {
+      SinceRunTest.commit(git, "next");
+    }
+  }
+
+  private Repository.Run check() {
+    return shop.validate("--since", "HEAD");
+  }
+
+  private Repository.Run strictCheck() {
+    return shop.validate("--since", "HEAD", "--fail-on", "warning", "--strict");
+  }
+
+  private static String text(Repository.Run run) {
+    return run.out().replaceAll("\\s+", " ");
+  }
+
+  private static String idIn(Repository.Run run) {
+    Matcher id = Pattern.compile("change-\\p{XDigit}{8}").matcher(run.out());
+    assertThat(id.find()).as(run.out()).isTrue();
+    return id.group();
+  }
+
+  private ReviewResponse operation() {
+    return (ReviewResponse)
+        Operations.in(Workspace.confined(folder, false))
+            .named("review")
+            .orElseThrow()
+            .answer(RequestJson.write(Map.of("path", ".", "since", "HEAD")));
+  }
+
+  @Test
+  void a_comment_covers_the_upgrade_that_it_comes_with_and_not_the_next() throws Exception {
+    compose(service("db", 15, ""));
+    commit();
+    compose(service("db", 16, COMMENT));
+    assertThat(check().code()).isZero();
+    assertThat(operation().blocking()).isFalse();
+    commit();
+
+    compose(service("db", 17, COMMENT));
+    Repository.Run next = check();
+
+    assertThat(next.code()).isEqualTo(1);
+    assertThat(operation().blocking()).isTrue();
+    assertThat(text(next))
+        .contains(
+            "The acceptance at compose.yaml:4 does not count, because it is older than this"
+                + " change. To accept this one, write '# godmode:accept dangerous-change for "
+                + idIn(next)
+                + " because REASON' instead.");
+    compose(service("db", 17, COMMENT + " again"));
+    assertThat(check().code()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "text",
+        "markdown",
+        "github",
+        "sarif",
+        "gitlab",
+        "json",
+        "html",
+        "junit",
+        "checkstyle"
+      })
+  void without_the_opt_in_every_format_says_how_to_make_it_block(String format) throws Exception {
+    shop.with(CONFIG, RELEASED);
+    compose(service("db", 16, COMMENT));
+    commit();
+    compose(service("db", 17, COMMENT));
+
+    Repository.Run run =
+        shop.validate("--since", "HEAD", "--fail-on", "warning", "--format", format);
+
+    assertThat(run.code()).isZero();
+    assertThat(text(run).replace("\\", ""))
+        .contains("does not start", "is older than this change", "enforce: [changes]");
+  }
+
+  @Test
+  void a_danger_that_does_not_block_is_told_from_one_that_does() throws Exception {
+    shop.with(CONFIG, RELEASED);
+    compose(service("db", 16, COMMENT), service("audit", 16, ""));
+    commit();
+    compose(service("db", 17, COMMENT), service("audit", 17, ""));
+
+    assertThat(check().code()).isEqualTo(1);
+    assertThat(text(check()))
+        .contains(
+            "compose.yaml:7: error:",
+            "compose.yaml:4: warning:",
+            "For compose.yaml:4: This " + HOW_TO_BLOCK);
+  }
+
+  @Test
+  void an_acceptance_that_names_a_change_may_come_first_and_covers_no_other() throws Exception {
+    compose(service("db", 15, ""));
+    commit();
+    compose(service("db", 16, ""));
+    String id = idIn(shop.validate("--since", "HEAD", "--format", "json"));
+    String named = COMMENT.replace(" because", " for " + id + " until 2999-01-01 because");
+    compose(service("db", 15, named));
+    commit();
+
+    compose(service("cache", 15, ""), service("db", 16, named));
+    assertThat(text(check()))
+        .contains("accepted: PostgreSQL 16")
+        .doesNotContain("[dangerous-change]");
+    compose(service("db", 17, named));
+    shop.with(CONFIG, RELEASED);
+    assertThat(check().code()).isEqualTo(1);
+    assertThat(text(check())).contains("because it names another change");
+  }
+
+  @Test
+  void a_comment_that_moves_to_another_line_or_file_stays_old() throws Exception {
+    compose(service("db", 16, COMMENT));
+    commit();
+    shop.without("compose.yaml")
+        .with(
+            "docker-compose.yml",
+            "name: shop\n\n\nservices:\n"
+                + service("db", 17, "\n").replace("    image", COMMENT + "\n    image"));
+
+    assertThat(check().code()).isEqualTo(1);
+    assertThat(text(check())).contains("The acceptance at docker-compose.yml:6 does not count");
+  }
+
+  @Test
+  void a_copy_of_an_old_comment_is_new() throws Exception {
+    compose(service("audit", 16, ""), service("db", 16, COMMENT));
+    commit();
+    compose(service("audit", 17, COMMENT), service("db", 17, COMMENT));
+
+    assertThat(text(check())).contains("compose.yaml:4: accepted:", "compose.yaml:7: error:");
+  }
+
+  @Test
+  void an_entry_of_the_file_covers_one_change_too() throws Exception {
+    compose(service("db", 15, ""));
+    commit();
+    compose(service("db", 16, ""));
+    shop.with(ACCEPTED, ENTRY);
+    assertThat(check().code()).isZero();
+    commit();
+
+    compose(service("db", 17, ""));
+    shop.with(ACCEPTED, "# moved down\n" + ENTRY);
+    Repository.Run next = check();
+    assertThat(next.code()).isEqualTo(1);
+
+    shop.with(ACCEPTED, ENTRY.replace("{", "{for: " + idIn(next) + ", "));
+    assertThat(check().code()).isZero();
+  }
+
+  @Test
+  void an_old_acceptance_of_a_regression_does_not_cover_an_empty_start() throws Exception {
+    String entry = "- {rule: failure-regression, because: it is rebuilt, owner: ops}\n";
+    compose(service("db", 16, ""));
+    shop.with(ACCEPTED, entry);
+    commit();
+    compose("  db:\n    image: postgres:16 \n");
+
+    assertThat(check().code()).isEqualTo(1);
+    assertThat(text(check())).contains("[accepted]", "starts empty", "is older than this change");
+    shop.with(CONFIG, RELEASED);
+    assertThat(text(check())).contains(HOW_TO_BLOCK);
+    assertThat(check().code()).isZero();
+  }
+
+  @Test
+  void a_plan_without_a_revision_needs_an_acceptance_that_names_its_change() throws Exception {
+    String plan =
+        """
+        {"format_version": "1.2", "planned_values": {"root_module": {}},
+         "resource_changes": [{"address": "aws_sqs_queue.mail", "type": "aws_sqs_queue",
+           "change": {"actions": ["delete"], "before": {"name": "mail"}, "after": null}}]}
+        """;
+    shop.with("plan.json", plan).with(ACCEPTED, ENTRY).with(CONFIG, RELEASED);
+    assertThat(shop.validate("--fail-on", "warning").code()).isZero();
+    shop.with(CONFIG, RELEASED + "enforce: [changes]\n");
+    assertThat(shop.validate().code()).isEqualTo(1);
+
+    shop.with(ACCEPTED, ENTRY.replace("{", "{for: " + idIn(shop.validate()) + ", "));
+    assertThat(shop.validate().code()).isZero();
+    shop.with("plan.json", plan.replace("mail", "orders"));
+    assertThat(shop.validate().code()).isEqualTo(1);
+  }
+
+  @Test
+  void a_change_that_is_not_judged_fails_only_on_request_and_can_be_accepted() throws Exception {
+    String before = service("db", 16, "");
+    String after = before.replace("'db:", "'/srv/rows:");
+    compose(before);
+    commit();
+    compose(after);
+    assertThat(strictCheck().code()).as(strictCheck().out()).isZero();
+    assertThat(operation().notJudged()).hasSize(1);
+    assertThat(strictCheck().out()).doesNotContain("unjudged-change");
+
+    shop.with(CONFIG, "schema: 1\nenforce: [not-judged]\n");
+    assertThat(check().code()).isEqualTo(1);
+    assertThat(operation().blocking()).isTrue();
+    assertThat(text(check()))
+        .contains("compose.yaml:5: error: db: ", "godmode:accept unjudged-change because")
+        .containsOnlyOnce("[unjudged-change]");
+
+    compose(
+        after.replace("']", "'] # godmode:accept unjudged-change because the files are copied"));
+    assertThat(check().code()).isZero();
+    assertThat(text(check())).contains("compose.yaml:5: accepted: db: ");
+  }
+}

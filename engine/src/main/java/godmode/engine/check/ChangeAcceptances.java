@@ -1,0 +1,73 @@
+package godmode.engine.check;
+
+import godmode.core.judgment.change.TransitionFinding;
+import godmode.core.judgment.review.Acceptance;
+import godmode.core.judgment.review.AcceptedFinding;
+import godmode.core.judgment.review.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides which acceptance covers a finding about a change. An acceptance stays in its file, so it
+ * covers only the transition that it comes with, or the one that it names.
+ *
+ * @param valid those that have not expired
+ * @param added empty without an earlier revision, when the age of an acceptance is unknown
+ */
+record ChangeAcceptances(
+    List<Acceptance> valid, List<Finding> regressions, Optional<AddedAcceptances> added) {
+
+  /** A regression is a state, which stays accepted. */
+  Optional<AcceptedFinding> ofRegression(Finding regression) {
+    return valid.stream()
+        .filter(it -> it.covers(regression))
+        .findFirst()
+        .map(it -> new AcceptedFinding(regression, it));
+  }
+
+  Optional<Acceptance> of(TransitionFinding transition) {
+    return matching(transition)
+        .filter(
+            it ->
+                it.change()
+                    .map(transition.id()::equals)
+                    .orElseGet(() -> added.filter(those -> those.all().contains(it)).isPresent()))
+        .findFirst();
+  }
+
+  /** Whether an acceptance that names no change matches, which was enough in earlier releases. */
+  boolean wasOnceEnough(TransitionFinding transition) {
+    return matching(transition).anyMatch(it -> it.change().isEmpty());
+  }
+
+  /** What to write for a transition that is not accepted, if the usual comment does not help. */
+  Optional<String> advice(TransitionFinding transition) {
+    String rule = transition.finding().rule();
+    String entry =
+        "'rule: %s' and 'for: %s' in .godmode/accepted.yaml".formatted(rule, transition.id());
+    Optional<Acceptance> other = matching(transition).findFirst();
+    if (added.isEmpty()) {
+      return Optional.of(
+          "Without --since, an acceptance counts only if it names this change: write "
+              + entry
+              + ".");
+    }
+    return other.map(
+        it ->
+            "The acceptance at %s does not count, because it %s. To accept this one, write %s instead."
+                .formatted(
+                    it.at(),
+                    it.change().isPresent() ? "names another change" : "is older than this change",
+                    it.line().isPresent()
+                        ? "'# godmode:accept %s for %s because REASON'"
+                            .formatted(rule, transition.id())
+                        : entry));
+  }
+
+  private Stream<Acceptance> matching(TransitionFinding transition) {
+    return Stream.concat(
+            Stream.of(transition.finding()), regressions.stream().filter(transition::followsFrom))
+        .flatMap(finding -> valid.stream().filter(it -> it.covers(finding)));
+  }
+}
