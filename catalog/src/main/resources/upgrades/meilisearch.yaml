@@ -19,6 +19,14 @@ rules:
     raises: patch
     effect: none
     source: repo:meilisearch/meilisearch@v1.50.0:crates/meilisearch/src/option.rs
+  - from: {version: '>=1.12'}
+    to: {version: '>=1.13.2 <1.51', upgrade: 'true'}
+    raises: patch
+    opt-in: true
+    effect: does-not-start
+    message: '{new} does not start on the data of {old} in {storage}'
+    caution: A dump can only be created while {old} still runs.
+    source: repo:meilisearch/meilisearch@5cb2f2e94:crates/meilisearch/src/lib.rs
   # Before 1.13.2, a server still opened the data of an earlier patch release.
   - to: {version: '>=1.13.2'}
     raises: patch

@@ -176,6 +176,17 @@ rules:
   - changes: folder
     from: {vendor: '-'}
     to: {migrator: pgautoupgrade, folder: '*'}
+    raises: major
+    opt-in: true
+    even-if-moved: true
+    effect: starts-empty
+    message: '{store} starts empty: pgautoupgrade looks for the data in the folder {after} of {storage}, but it lies in {before}'
+    caution: PGDATA must name the folder that holds the old data.
+    guide: https://github.com/pgautoupgrade/docker-pgautoupgrade
+    source: repo:pgautoupgrade/docker-pgautoupgrade@2671545:postgres-docker-entrypoint.sh
+  - changes: folder
+    from: {vendor: '-'}
+    to: {migrator: pgautoupgrade, folder: '*'}
     even-if-moved: true
     effect: starts-empty
     message: '{store} starts empty: pgautoupgrade looks for the data in the folder {after} of {storage}, but it lies in {before}'

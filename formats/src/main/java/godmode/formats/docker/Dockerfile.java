@@ -25,6 +25,7 @@ import java.util.Optional;
  *     of known variables
  * @param entrypoint the arguments of {@code ENTRYPOINT}, as written
  * @param command the arguments of {@code CMD}, as written
+ * @param user the argument of {@code USER}, as written
  * @param problems what could not be read
  */
 public record Dockerfile(
@@ -37,6 +38,7 @@ public record Dockerfile(
     List<String> steps,
     Optional<ConfigNode> entrypoint,
     Optional<ConfigNode> command,
+    Optional<ConfigNode> user,
     List<ReadProblem> problems) {
   public Dockerfile {
     exposed = List.copyOf(exposed);

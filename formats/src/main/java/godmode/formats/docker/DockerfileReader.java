@@ -140,6 +140,7 @@ public final class DockerfileReader {
         usedStages.stream().flatMap(stage -> stage.steps.stream()).distinct().toList(),
         builtStage.flatMap(stage -> stage.entrypoint),
         builtStage.flatMap(stage -> stage.command),
+        builtStage.flatMap(stage -> stage.user),
         problems);
   }
 

@@ -48,6 +48,7 @@ final class Stage {
   Optional<Stage> parent = Optional.empty();
   Optional<ConfigNode> entrypoint = Optional.empty();
   Optional<ConfigNode> command = Optional.empty();
+  Optional<ConfigNode> user = Optional.empty();
 
   private boolean hasOwnCommand;
 
@@ -83,6 +84,7 @@ final class Stage {
     archives.addAll(parent.archives);
     entrypoint = parent.entrypoint;
     command = parent.command;
+    user = parent.user;
   }
 
   void read(Instruction instruction) {
@@ -93,6 +95,7 @@ final class Stage {
           words(instruction).forEach(port -> exposed.add(value(instruction.place(), port)));
       case "COPY", "ADD" -> readCopy(instruction);
       case "RUN", "WORKDIR" -> readStep(instruction);
+      case "USER" -> user = Optional.of(written(instruction));
       case "ENTRYPOINT" -> {
         entrypoint = Optional.of(written(instruction));
         // A new entrypoint resets the command of the base stage, but not one of this stage.

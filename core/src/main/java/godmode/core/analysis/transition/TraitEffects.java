@@ -24,6 +24,7 @@ record TraitEffects(Installation old, Installation current, Verdicts verdicts) {
       switch (change.kind()) {
         case IMAGE, CHART -> new SoftwareEffects(old, current, verdicts).judge(change);
         case USER -> judgeUser(change);
+        case STARTUP -> {} // It matters only if the user changes.
         case MOUNT -> judgeMount(change, changes);
         case STORAGE ->
             check(

@@ -83,7 +83,10 @@ public record Transitions(
     List<Verdicts> all = new ArrayList<>();
     for (Pairing.Pair<Installation> pair : installations.pairs()) {
       Verdicts verdicts = new Verdicts(pair.after());
-      abandoned.judge(pair.before(), Optional.of(pair.after()), verdicts);
+      boolean isLeftToAllVolumes = hasNoFirstVolumeToCompare(pair.before(), pair.after());
+      if (!isLeftToAllVolumes) {
+        abandoned.judge(pair.before(), Optional.of(pair.after()), verdicts);
+      }
       judgeWhatStays(pair.before(), pair.after(), verdicts);
       if (verdicts.losesData()) {
         after
@@ -94,6 +97,14 @@ public record Transitions(
       new FirstVolume(before, after).judge(pair.before(), pair.after(), verdicts);
       servers.judge(pair.before(), pair.after(), verdicts);
       new UndeclaredStorage(before, servers).judge(pair.before(), pair.after(), verdicts);
+      if (!verdicts.hasWarning()
+          && (isLeftToAllVolumes || !pair.before().traits().furtherVolumes().isEmpty())) {
+        Installation old = pair.before().withFurtherVolumes();
+        Installation current = pair.after().withFurtherVolumes();
+        abandoned.judge(old, Optional.of(current), verdicts.optIn());
+        judgeWhatStays(old, current, verdicts.optIn());
+      }
+      new FileOwners(pair.before(), pair.after(), verdicts).judge();
       doubtIfIncomparable(pair.before(), pair.after(), verdicts);
       if (!verdicts.hasWarning()) {
         new TraitEffects(pair.before(), pair.after(), verdicts).judge();
@@ -107,6 +118,17 @@ public record Transitions(
       all.add(verdicts);
     }
     return of(all, before, after);
+  }
+
+  /** Whether a Compose application has no first volume any more, or lists another one first. */
+  private static boolean hasNoFirstVolumeToCompare(Installation before, Installation after) {
+    return after.source().platform() == SourceFileKind.COMPOSE
+        && (after.hasOnlyTraits()
+            || before.storage().stream()
+                .anyMatch(
+                    it ->
+                        AbandonedStorage.same(it, after).isEmpty()
+                            && AbandonedStorage.same(it, after.withFurtherVolumes()).isPresent()));
   }
 
   private static Transitions of(List<Verdicts> all, Revision before, Revision after) {

@@ -78,6 +78,7 @@ record UndeclaredStorage(Revision before, ServerEffects servers) {
           new ServerChange(withFolder(change.before()), withFolder(change.after())),
           label,
           verdicts);
+      new FileOwners(old, current, verdicts).judge(label);
       return;
     }
     boolean isRenamed = !old.name().equals(current.name()) || changesProject(change);

@@ -8,6 +8,7 @@ import godmode.core.facts.resource.Server;
 import godmode.core.facts.resource.Traits;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the platform keeps for one container, workload, release or cloud resource. A cluster whose
@@ -86,6 +87,14 @@ public record Installation(
   /** The resources in which its data lies. */
   public List<Resource> storage() {
     return resources.stream().filter(it -> it.holdsData() && it.isInUse()).toList();
+  }
+
+  /** The same installation with all its volumes among its resources. */
+  public Installation withFurtherVolumes() {
+    List<Resource> all =
+        Stream.concat(resources.stream(), traits.furtherVolumes().stream()).toList();
+    return new Installation(
+        name, component, product, source, server, all, possibleEdits, precautions, traits, at);
   }
 
   /** The same installation in another environment. */

@@ -12,6 +12,15 @@ public record Trait(Kind kind, String key, String value, SourceLocation at) {
   /** The key of the image of the main container. */
   public static final String MAIN = "";
 
+  /** Something changes the owner of its files. The value is the new owner, if that is certain. */
+  public static final String CHOWN = "chown";
+
+  /** The entry point of its image is replaced. */
+  public static final String ENTRY_POINT = "entry point";
+
+  /** Root may lack the capabilities that it has by default. */
+  public static final String CAPABILITIES = "capabilities";
+
   /** What a trait describes. */
   public enum Kind {
     /** An image reference. The key is {@link #MAIN}, another container, or the path of a value. */
@@ -20,6 +29,8 @@ public record Trait(Kind kind, String key, String value, SourceLocation at) {
     CHART,
     /** A user or a group. The key is the field, such as {@code user} or {@code fsGroup}. */
     USER,
+    /** How it starts. The key is {@link #CHOWN}, {@link #ENTRY_POINT} or {@link #CAPABILITIES}. */
+    STARTUP,
     /**
      * A writable mount, by its path in the container. The value is what is mounted, as far as no
      * {@link Resource} describes that.

@@ -4,8 +4,12 @@ import godmode.core.facts.catalog.Technology;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a workload holds data, and what decides whether it can still use it after a change. */
-public record Traits(Holder holder, List<Trait> all) {
+/**
+ * Whether a workload holds data, and what decides whether it can still use it after a change.
+ *
+ * @param furtherVolumes the volumes of an application besides those among its resources
+ */
+public record Traits(Holder holder, List<Trait> all, List<Resource> furtherVolumes) {
   public static final Traits NONE = new Traits(Holder.NONE, List.of());
 
   /** Who keeps data in a workload. */
@@ -29,6 +33,11 @@ public record Traits(Holder holder, List<Trait> all) {
 
   public Traits {
     all = List.copyOf(all);
+    furtherVolumes = List.copyOf(furtherVolumes);
+  }
+
+  public Traits(Holder holder, List<Trait> all) {
+    this(holder, all, List.of());
   }
 
   public Optional<Trait> get(Trait.Kind kind, String key) {

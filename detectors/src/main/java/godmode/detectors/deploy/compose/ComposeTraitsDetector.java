@@ -6,25 +6,39 @@ import godmode.core.assembly.evidence.EvidenceSink;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.catalog.TechnologyLookup;
+import godmode.core.facts.resource.Resource;
 import godmode.core.facts.resource.Trait;
 import godmode.core.facts.resource.Traits;
 import godmode.detectors.Detector;
 import godmode.detectors.deploy.unit.DataMounts;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.Mount;
+import godmode.detectors.deploy.unit.StartupTraits;
 import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
 import godmode.formats.compose.ComposeProject;
 import godmode.formats.compose.ComposeService;
+import godmode.formats.docker.Dockerfile;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** States the image, the user and the writable mounts of each Compose service. */
 @AutoService(Detector.class)
 public final class ComposeTraitsDetector implements Detector {
+  /** Names that suggest files which are made again. A change of such a volume is only checked. */
+  private static final Pattern REBUILDABLE =
+      Pattern.compile(
+          "(?i)cache|node_modules|venv|(?<![a-z])(static\\w*|assets|public|build|dist|target|vendor"
+              + "|deps|bundle|gems|m2|gradle|te?mp|logs?|sock(et)?s?|run)(?![a-z])");
+
   @Override
   public String id() {
     return "compose-traits";
@@ -39,8 +53,7 @@ public final class ComposeTraitsDetector implements Detector {
         DeployedUnit unit = project.unit(container);
         if (!unit.isJob()) {
           Claim claim =
-              new Claim.TraitsSeen(
-                  unit.name(), traits(unit, container.service(), project.files(), sourcePaths));
+              new Claim.TraitsSeen(unit.name(), traits(unit, container, project, sourcePaths));
           unit.sources().forEach(source -> sink.of(id(), source).stated(claim, unit.at()));
         }
       }
@@ -60,7 +73,13 @@ public final class ComposeTraitsDetector implements Detector {
   }
 
   private static Traits traits(
-      DeployedUnit unit, ComposeService service, ComposeProject project, Set<String> sourcePaths) {
+      DeployedUnit unit,
+      Container container,
+      AnalyzedComposeProject analyzed,
+      Set<String> sourcePaths) {
+    ComposeService service = container.service();
+    ComposeProject project = analyzed.files();
+    List<Resource> furtherVolumes = new ArrayList<>();
     List<Trait> traits = new ArrayList<>();
     List<Mount> followed = DataMounts.of(unit);
     for (Mount mount : unit.mounts()) {
@@ -77,7 +96,13 @@ public final class ComposeTraitsDetector implements Detector {
           && mount.mayHoldFolderOfData()
           && !bringsFiles
           && !isReadOnly(mount, service)) {
-        traits.add(new Trait(Trait.Kind.MOUNT, mount.path(), source, mount.at()));
+        boolean isFurtherVolume = !unit.product().isStateful() && holdsOwnFiles(mount);
+        if (isFurtherVolume) {
+          furtherVolumes.add(
+              ComposeVolumeDetector.resource(mount, project).mountedAt(mount.path()));
+        }
+        traits.add(
+            new Trait(Trait.Kind.MOUNT, mount.path(), isFurtherVolume ? "" : source, mount.at()));
       }
     }
     // The other mounts of a store bring scripts or take backups.
@@ -95,8 +120,58 @@ public final class ComposeTraitsDetector implements Detector {
         .tree()
         .at("user")
         .filter(it -> !it.isNull())
+        .or(() -> container.dockerfile().flatMap(Dockerfile::user))
         .ifPresent(it -> traits.add(new Trait(Trait.Kind.USER, "user", it.written(), it.place())));
-    return new Traits(Traits.Holder.of(hasStorage, unit.technology()), traits);
+    if (hasStorage || unit.product().isStateful()) {
+      traits.addAll(startup(container, analyzed));
+    }
+    return new Traits(Traits.Holder.of(hasStorage, unit.technology()), traits, furtherVolumes);
+  }
+
+  private static boolean holdsOwnFiles(Mount mount) {
+    return mount.kind() == Mount.Kind.VOLUME
+        && !REBUILDABLE.matcher(mount.source() + " " + mount.path()).find();
+  }
+
+  private static List<Trait> startup(Container container, AnalyzedComposeProject project) {
+    ConfigNode service = container.service().tree();
+    List<String> sources =
+        project.unit(container).mounts().stream()
+            .filter(Mount::isDurable)
+            .map(Mount::source)
+            .toList();
+    Map<Boolean, List<String>> commandsByAwaited =
+        project.containers().stream()
+            .filter(
+                it ->
+                    project.unit(it).mounts().stream()
+                        .map(Mount::source)
+                        .anyMatch(sources::contains))
+            .collect(
+                Collectors.partitioningBy(
+                    it -> awaits(container, it),
+                    Collectors.mapping(Container::intendedCommand, Collectors.toList())));
+    return Stream.of(
+            StartupTraits.chown(
+                commandsByAwaited.getOrDefault(true, List.of()),
+                commandsByAwaited.getOrDefault(false, List.of()),
+                container.at()),
+            StartupTraits.ifWritten(
+                Trait.ENTRY_POINT,
+                service
+                    .at("entrypoint")
+                    .or(() -> container.dockerfile().flatMap(Dockerfile::entrypoint))),
+            StartupTraits.ifWritten(Trait.CAPABILITIES, service.at("cap_drop")))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static boolean awaits(Container container, Container other) {
+    return container.service().dependsOn().stream()
+        .anyMatch(
+            it ->
+                it.service().equals(other.name())
+                    && it.condition().equals("service_completed_successfully"));
   }
 
   private static boolean isReadOnly(Mount mount, ComposeService service) {

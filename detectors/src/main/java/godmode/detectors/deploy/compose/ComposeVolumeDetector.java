@@ -65,7 +65,7 @@ public final class ComposeVolumeDetector implements Detector {
     return mounts.stream().map(mount -> resource(mount, project)).toList();
   }
 
-  private static Resource resource(Mount mount, ComposeProject project) {
+  static Resource resource(Mount mount, ComposeProject project) {
     // A mount is unreadable if the file does not show its volume, as with volumes_from.
     if (mount.kind() == Mount.Kind.UNREADABLE) {
       return unreadable(mount);

@@ -5,11 +5,14 @@ import godmode.core.facts.resource.Traits;
 import godmode.detectors.deploy.kubernetes.ManifestStores.DataMount;
 import godmode.detectors.deploy.kubernetes.ManifestStores.Pods;
 import godmode.detectors.deploy.unit.Mount;
+import godmode.detectors.deploy.unit.StartupTraits;
 import godmode.formats.kubernetes.PodSpecs;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The images, the users and the lasting mounts of a Kubernetes workload. */
 final class PodTraits {
@@ -32,7 +35,38 @@ final class PodTraits {
           .filter(it -> !it.isNull())
           .ifPresent(it -> traits.add(trait(Trait.Kind.USER, field, it)));
     }
+    if (hasStorage) {
+      traits.addAll(startup(workload, container));
+    }
     return new Traits(Traits.Holder.of(hasStorage, pods.product()), traits);
+  }
+
+  private static List<Trait> startup(Declared workload, ConfigNode container) {
+    List<String> volumes = volumes(container).toList();
+    List<String> initCommands =
+        PodSpecs.of(workload.object()).stream()
+            .flatMap(pod -> pod.itemsAt("initContainers").stream())
+            .filter(it -> volumes(it).anyMatch(volumes::contains))
+            .map(PodTraits::command)
+            .toList();
+    return Stream.of(
+            StartupTraits.chown(initCommands, List.of(command(container)), container.place()),
+            StartupTraits.ifWritten(Trait.ENTRY_POINT, container.at("command")),
+            StartupTraits.ifWritten(
+                Trait.CAPABILITIES, container.get("securityContext.capabilities.drop")))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Stream<String> volumes(ConfigNode container) {
+    return container.itemsAt("volumeMounts").stream().flatMap(it -> it.text("name").stream());
+  }
+
+  private static String command(ConfigNode container) {
+    return Stream.of("command", "args")
+        .flatMap(key -> container.itemsAt(key).stream())
+        .map(ConfigNode::written)
+        .collect(Collectors.joining(" "));
   }
 
   private static Optional<Trait> mount(DataMount mount, boolean isStore) {
