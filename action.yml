@@ -26,7 +26,7 @@ inputs:
     description: Upload the findings to code scanning; needs security-events write, and in a private repository actions read.
     default: 'true'
   comment:
-    description: Keep one comment on the pull request up to date; needs pull-requests write.
+    description: Comment on the pull request if there is something to say, and keep that comment up to date; needs pull-requests write.
     default: 'true'
   token:
     description: Token for the comment.
@@ -35,7 +35,7 @@ inputs:
 outputs:
   exit-code:
     description: Exit code of godmode; 0 done, 1 findings, 2 usage, 3 open decisions, 4 nothing found, 70 internal error.
-    value: ${{ steps.review.outputs.exit-code }}
+    value: ${{ steps.changes.outputs.none == 'true' && '0' || steps.review.outputs.exit-code }}
   sarif:
     description: Path of the SARIF file.
     value: ${{ steps.review.outputs.sarif }}
@@ -43,8 +43,22 @@ outputs:
 runs:
   using: composite
   steps:
+    - name: Look for relevant changes # a path filter of the workflow would leave a required check pending
+      id: changes
+      shell: bash
+      env:
+        REVIEWED: ${{ inputs.path }}
+        SINCE: ${{ inputs.since }}
+      run: |
+        set -euo pipefail
+        if sh "$GITHUB_ACTION_PATH/packaging/unaffected" "$SINCE" "$REVIEWED"; then
+          echo "godmode: no relevant file changed." | tee -a "$GITHUB_STEP_SUMMARY"
+          echo "none=true" >>"$GITHUB_OUTPUT"
+        fi
+
     - name: Java
       id: java
+      if: steps.changes.outputs.none != 'true'
       uses: actions/setup-java@v6
       with:
         distribution: temurin
@@ -54,6 +68,7 @@ runs:
 
     - name: Resolve the revision
       id: resolve
+      if: steps.changes.outputs.none != 'true'
       shell: bash
       env:
         REPOSITORY: ${{ github.action_repository }}
@@ -71,6 +86,7 @@ runs:
 
     - name: Restore the program
       id: cache
+      if: steps.changes.outputs.none != 'true'
       uses: actions/cache/restore@v5
       with:
         path: ${{ runner.temp }}/godmode
@@ -78,6 +94,7 @@ runs:
 
     - name: Download the release, or build the revision
       id: install
+      if: steps.changes.outputs.none != 'true'
       shell: bash
       env:
         REPOSITORY: ${{ steps.resolve.outputs.repository }}
@@ -92,7 +109,7 @@ runs:
         echo "launcher=$launcher" >>"$GITHUB_OUTPUT"
 
     - name: Save the program # now, because the job may fail
-      if: steps.cache.outputs.cache-hit != 'true'
+      if: steps.changes.outputs.none != 'true' && steps.cache.outputs.cache-hit != 'true'
       uses: actions/cache/save@v5
       with:
         path: ${{ runner.temp }}/godmode
@@ -100,14 +117,14 @@ runs:
 
     - name: Restore the charts and modules
       id: downloads
-      if: inputs.download-hosts != ''
+      if: steps.changes.outputs.none != 'true' && inputs.download-hosts != ''
       uses: actions/cache/restore@v5
       with:
         path: ${{ runner.temp }}/godmode/downloads
         key: godmode-downloads-${{ inputs.path }}-${{ hashFiles('**/.godmode/lock.yaml') }}
     - name: Download the charts and modules
       id: download
-      if: inputs.download-hosts != ''
+      if: steps.changes.outputs.none != 'true' && inputs.download-hosts != ''
       shell: bash
       env:
         LAUNCHER: ${{ steps.install.outputs.launcher }}
@@ -133,6 +150,7 @@ runs:
         key: ${{ steps.downloads.outputs.cache-primary-key }}
     - name: Review
       id: review
+      if: steps.changes.outputs.none != 'true'
       shell: bash
       env:
         LAUNCHER: ${{ steps.install.outputs.launcher }}
@@ -166,28 +184,52 @@ runs:
         sarif_file: ${{ steps.review.outputs.sarif }}
 
     - name: Comment
-      if: inputs.comment == 'true' && github.event_name == 'pull_request' && steps.review.outputs.comment != ''
+      id: comment
+      if: inputs.comment == 'true' && github.event_name == 'pull_request'
       continue-on-error: true # a pull request from a fork may not write
       shell: bash
       env:
         GH_TOKEN: ${{ inputs.token }}
         COMMENT: ${{ steps.review.outputs.comment }}
+        CODE: ${{ steps.review.outputs.exit-code || '0' }}
+        REVIEWED: ${{ inputs.path }}
         REPOSITORY: ${{ github.repository }}
         NUMBER: ${{ github.event.pull_request.number }}
       run: |
         set -euo pipefail
-        mark=$(head -n 1 "$COMMENT")
+        # After an error, nothing is known about the change, and an earlier comment stays as it is.
+        if [ -z "$COMMENT" ] && [ "$CODE" != 0 ] && [ "$CODE" != 4 ]; then exit 0; fi
+        # The first line of a report names the system. Without a report, only the last line identifies the comment.
+        first=$(head -n 1 "${COMMENT:-/dev/null}")
+        last="<!-- godmode: directory $(printf '%s' "$REVIEWED" | cksum | cut -d ' ' -f 1) -->"
         old=$(gh api --paginate "repos/$REPOSITORY/issues/$NUMBER/comments" \
-          --jq '.[] | select(.user.type == "Bot") | [.id, (.body | split("\n")[0] | rtrimstr("\r"))] | @tsv' |
-          awk -F '\t' -v mark="$mark" '$2 == mark { print $1; exit }')
-        if [ -n "$old" ]; then
-          gh api --method PATCH "repos/$REPOSITORY/issues/comments/$old" --field "body=@$COMMENT" --silent
+          --jq '.[] | select(.user.type == "Bot") | [.id, (.body | rtrimstr("\n") | split("\n") | .[0], .[-1] | rtrimstr("\r"))] | @tsv' |
+          awk -F '\t' -v first="$first" -v last="$last" '!found && ((first != "" && $2 == first) || $3 == last) { found = 1; print }')
+        body=$(mktemp "$RUNNER_TEMP/godmode.XXXXXX")
+        if [ -n "$COMMENT" ] && [ "$(tail -n 1 "$COMMENT")" != '<!-- godmode: nothing to say -->' ]; then
+          cp "$COMMENT" "$body"
+        elif [ -n "$old" ]; then
+          printf '%s\n' "$(cut -f 2 <<<"$old")" 'godmode has nothing left to report on this pull request.' >"$body"
         else
-          gh api --method POST "repos/$REPOSITORY/issues/$NUMBER/comments" --field "body=@$COMMENT" --silent
+          exit 0
+        fi
+        printf '\n%s\n' "$last" >>"$body"
+        if [ -n "$old" ]; then
+          gh api --method PATCH "repos/$REPOSITORY/issues/comments/$(cut -f 1 <<<"$old")" --field "body=@$body" --silent
+        else
+          gh api --method POST "repos/$REPOSITORY/issues/$NUMBER/comments" --field "body=@$body" --silent
         fi
 
     - name: Result
+      id: result
       shell: bash
       env:
-        CODE: ${{ steps.review.outputs.exit-code }}
-      run: exit "$CODE"
+        CODE: ${{ steps.review.outputs.exit-code || '0' }}
+        COMMENT: ${{ steps.review.outputs.comment }}
+      run: |
+        # Without components, there is a report only if the change has made their file unreadable.
+        if [ "$CODE" = 4 ] && [ -z "$COMMENT" ]; then
+          echo "::warning::godmode found nothing to review; see the log."
+          exit 0
+        fi
+        exit "$CODE"

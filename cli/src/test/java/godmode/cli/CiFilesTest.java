@@ -110,7 +110,7 @@ class CiFilesTest {
         assertThat(text(step, "uses")).matches("[a-z-]+/[a-z-]+(/[a-z-]+)?@v\\d+");
       }
     }
-    assertThat(scripts).isEqualTo(6);
+    assertThat(scripts).isEqualTo(7);
     Matcher output = Pattern.compile("steps\\.([a-z-]+)\\.outputs").matcher(text);
     while (output.find()) {
       assertThat(ids).contains(output.group(1));
@@ -228,7 +228,7 @@ class CiFilesTest {
         .isTrue();
 
     Object job = at(yaml(shop.text(".gitlab/godmode.gitlab-ci.yml")), "godmode");
-    List<String> script = words(text(job, "script", 0));
+    List<String> script = words(text(job, "script", 1).replace(" || CODE=$?", ""));
     assertThat(script.subList(0, 2)).containsExactly("sh", "x");
     assertTaken(script.subList(2, script.size()));
     assertThat(text(job, "rules", 0, "if")).isEqualTo("$CI_MERGE_REQUEST_TARGET_BRANCH_SHA");
@@ -236,7 +236,8 @@ class CiFilesTest {
         .isEqualTo("--since=$CI_MERGE_REQUEST_TARGET_BRANCH_SHA");
     assertThat(text(job, "rules", 1, "variables", "GODMODE_COMPARE"))
         .isEqualTo("--since=$CI_MERGE_REQUEST_DIFF_BASE_SHA");
-    assertThat(text(step, "with", "since")).contains("HEAD^1");
+    assertThat(text(step, "with", "since")).contains("HEAD^1", "github.event.merge_group.base_sha");
+    assertThat(shop.text(".github/workflows/godmode.yml")).contains("\n  merge_group:\n");
     for (Object line : (List<?>) at(job, "before_script")) {
       assertShell((String) line, folder);
     }
@@ -269,7 +270,7 @@ class CiFilesTest {
   @Test
   void the_action_leaves_the_java_and_maven_settings_of_the_job_alone() throws IOException {
     Object setup =
-        at(yaml(Files.readString(ROOT.resolve("action.yml"))), "runs", "steps", 0, "with");
+        at(yaml(Files.readString(ROOT.resolve("action.yml"))), "runs", "steps", 1, "with");
 
     assertThat(at(setup, "set-default")).isEqualTo(false);
     assertThat(at(setup, "overwrite-settings")).isEqualTo(false);

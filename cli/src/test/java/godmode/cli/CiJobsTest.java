@@ -97,7 +97,7 @@ class CiJobsTest {
 
     assertThat(at(top.text(WORKFLOW), "jobs", "review", "steps", 1, "with", "path"))
         .isEqualTo("it's ${{ '${{' }} github.token }}: @STAGE@ #1");
-    assertThat((String) at(top.text(GITLAB_JOB), "godmode", "script", 0))
+    assertThat((String) at(top.text(GITLAB_JOB), "godmode", "script", 1))
         .contains(" distributed 'it'\\''s ${{ github.token }}: @STAGE@ #1' --validate ");
   }
 }

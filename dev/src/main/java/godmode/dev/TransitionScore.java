@@ -206,8 +206,7 @@ public final class TransitionScore {
     report
         .otherFindings()
         .forEach(
-            it ->
-                System.out.printf("  %s %s: %s%n", it.severity().word(), it.rule(), it.what()));
+            it -> System.out.printf("  %s %s: %s%n", it.severity().word(), it.rule(), it.what()));
     report.unread().forEach(it -> System.out.println("  not checked: " + it));
   }
 }

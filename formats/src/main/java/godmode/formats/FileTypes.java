@@ -14,7 +14,7 @@ public final class FileTypes {
           "png", "jpg", "jpeg", "gif", "ico", "webp", "woff", "woff2", "ttf", "pdf", "jks", "p12",
           "pfx", "der", "keytab");
 
-  /** Text that describes no deployment. */
+  /** Text that rarely describes a deployment; packaging/unaffected knows the exceptions. */
   private static final Set<String> DOCUMENTS = Set.of("md", "rst", "adoc", "css", "svg");
 
   private FileTypes() {}

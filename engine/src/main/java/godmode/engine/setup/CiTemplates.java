@@ -57,7 +57,12 @@ record CiTemplates(PinnedRelease release, String directory) {
         "sh \"$GODMODE\" distributed "
             + shellWord(directory)
             + " --validate --no-input ${GODMODE_COMPARE:-}"
-            + " --format gitlab=godmode-code-quality.json --format junit=godmode-junit.xml";
+            + " --format gitlab=godmode-code-quality.json --format junit=godmode-junit.xml"
+            + " --format \"markdown=$SOURCES/comment.md\" || CODE=$?";
+    String skip =
+        "if sh \"$SOURCES/packaging/unaffected\" \"${GODMODE_COMPARE#--since=}\" "
+            + shellWord(directory)
+            + "; then echo No relevant file changed.; exit 0; fi";
     // Exit code 1 means that an item failed, which the review then lists as not checked.
     String download =
         "if [ -n \"${GODMODE_DOWNLOAD_HOSTS:-}\" ]; then sh \"$GODMODE\" download "
@@ -70,6 +75,8 @@ record CiTemplates(PinnedRelease release, String directory) {
         Map.of(
             "DOWNLOAD",
             yamlScalar(download),
+            "SKIP",
+            yamlScalar(skip),
             "STAGE",
             yamlScalar(stage),
             "RULES",

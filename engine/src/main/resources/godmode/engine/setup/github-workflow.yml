@@ -3,6 +3,7 @@ name: godmode
 
 on:
   pull_request:
+  merge_group:
   push:
     branches: [@BRANCHES@]
 
@@ -18,8 +19,9 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 2 # a pull request is a merge commit; its first parent is the base
+          # A pull request is a merge commit, whose first parent is the base. A merge queue may rebase many commits.
+          fetch-depth: ${{ github.event_name == 'merge_group' && '0' || '2' }}
 @FETCH@      - uses: @ACTION@
         with:
           path: @PATH@
-          since: ${{ github.event_name == 'pull_request' && 'HEAD^1' || '' }}
+          since: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha || '' }}

@@ -18,11 +18,15 @@ godmode:
     - git -C "$SOURCES" init --quiet
     - git -C "$SOURCES" fetch --quiet --depth 1 "$GODMODE_REPOSITORY" "$GODMODE_REVISION"
     - git -C "$SOURCES" checkout --quiet FETCH_HEAD
+@BASE@    - @SKIP@
     - GODMODE=$(sh "$SOURCES/packaging/install" "$GODMODE_REPOSITORY" "$(git -C "$SOURCES" rev-parse HEAD)" "$SOURCES")
-@BASE@    # To download charts and modules, set the variable GODMODE_DOWNLOAD_HOSTS to their hosts, separated by commas.
+    # To download charts and modules, set the variable GODMODE_DOWNLOAD_HOSTS to their hosts, separated by commas.
     - @DOWNLOAD@
   script:
+    - CODE=0
     - @COMMAND@
+    # Without components, there is a report only if the change has made their file unreadable.
+    - if [ "$CODE" -ne 4 ] || [ -f "$SOURCES/comment.md" ]; then exit "$CODE"; fi
   artifacts:
     when: always
     reports:
