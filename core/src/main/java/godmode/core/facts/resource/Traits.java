@@ -1,6 +1,5 @@
 package godmode.core.facts.resource;
 
-import godmode.core.facts.catalog.Technology;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,16 +18,7 @@ public record Traits(Holder holder, List<Trait> all, List<Resource> furtherVolum
     /** Any other program with a volume, including one that only monitors. */
     APPLICATION,
     /** A database, broker or other store of the catalog. */
-    STORE;
-
-    public static Holder of(boolean hasStorage, Optional<Technology> product) {
-      if (!hasStorage) {
-        return NONE;
-      }
-      return product.filter(it -> it.stateful() && !it.isMonitoringOnly()).isPresent()
-          ? STORE
-          : APPLICATION;
-    }
+    STORE
   }
 
   public Traits {

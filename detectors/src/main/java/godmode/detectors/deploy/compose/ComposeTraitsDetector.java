@@ -125,7 +125,7 @@ public final class ComposeTraitsDetector implements Detector {
     if (hasStorage || unit.product().isStateful()) {
       traits.addAll(startup(container, analyzed));
     }
-    return new Traits(Traits.Holder.of(hasStorage, unit.technology()), traits, furtherVolumes);
+    return new Traits(DataMounts.holder(hasStorage, unit.technology()), traits, furtherVolumes);
   }
 
   private static boolean holdsOwnFiles(Mount mount) {

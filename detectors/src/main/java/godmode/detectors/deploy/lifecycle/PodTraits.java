@@ -4,6 +4,7 @@ import godmode.core.facts.resource.Trait;
 import godmode.core.facts.resource.Traits;
 import godmode.detectors.deploy.kubernetes.ManifestStores.DataMount;
 import godmode.detectors.deploy.kubernetes.ManifestStores.Pods;
+import godmode.detectors.deploy.unit.DataMounts;
 import godmode.detectors.deploy.unit.Mount;
 import godmode.detectors.deploy.unit.StartupTraits;
 import godmode.formats.kubernetes.PodSpecs;
@@ -38,7 +39,7 @@ final class PodTraits {
     if (hasStorage) {
       traits.addAll(startup(workload, container));
     }
-    return new Traits(Traits.Holder.of(hasStorage, pods.product()), traits);
+    return new Traits(DataMounts.holder(hasStorage, pods.product()), traits);
   }
 
   private static List<Trait> startup(Declared workload, ConfigNode container) {

@@ -5,6 +5,7 @@ import godmode.core.facts.catalog.TechnologyLookup;
 import godmode.core.facts.resource.Trait;
 import godmode.core.facts.resource.Traits;
 import godmode.detectors.deploy.charts.ChartServer;
+import godmode.detectors.deploy.unit.DataMounts;
 import godmode.formats.helm.ExternalChart;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
@@ -62,7 +63,7 @@ final class ValueTraits {
         found.showsStorage
             || hasClaimValues
             || (!isSwitchedOff && product.filter(Technology::stateful).isPresent());
-    return new Traits(Traits.Holder.of(hasStorage, product), List.copyOf(found.traits.values()));
+    return new Traits(DataMounts.holder(hasStorage, product), List.copyOf(found.traits.values()));
   }
 
   static Traits of(KubernetesObject operated, boolean hasStorage, TechnologyLookup catalog) {

@@ -1,8 +1,11 @@
 package godmode.detectors.deploy.unit;
 
+import godmode.core.facts.catalog.Technology;
+import godmode.core.facts.resource.Traits;
 import godmode.detectors.server.workload.DataDirectory;
 import godmode.detectors.server.workload.StorageKindResolver;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Selects the mounts in which a unit keeps data from one deployment to the next. */
@@ -53,6 +56,16 @@ public final class DataMounts {
             .flatMap(it -> StorageKindResolver.inMemory(it, unit.settings(), unit.at()))
             .isPresent()
         || StorageKindResolver.isInObjectStore(unit.settings());
+  }
+
+  /** Who keeps data in something that runs this product, if it has storage. */
+  public static Traits.Holder holder(boolean hasStorage, Optional<Technology> product) {
+    if (!hasStorage) {
+      return Traits.Holder.NONE;
+    }
+    return product.filter(it -> it.stateful() && !it.isMonitoringOnly()).isPresent()
+        ? Traits.Holder.STORE
+        : Traits.Holder.APPLICATION;
   }
 
   /** Bind mounts and memory have many other uses, so their path must say that they hold data. */
