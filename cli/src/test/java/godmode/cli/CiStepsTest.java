@@ -110,7 +110,8 @@ class CiStepsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, shop/docs/guide.md",
+    "true, shop/README.md",
+    "true, shop/docs/run.md",
     "true, shop/web/Logo Größe.PNG",
     "true, other/compose.yaml",
     "false, shop/compose.yaml",
@@ -119,13 +120,10 @@ class CiStepsTest {
     "false, shop/src/Main.java",
     "false, shop/.godmode/accepted.yaml",
     "false, shop/odd.css",
-    "false, shop/README.md",
-    "false, shop/docs/Backups.md",
-    "false, shop/docs/run.md",
     "false, shop/chart/templates/x.css",
     "false, .github/workflows/godmode.yml"
   })
-  void the_action_ends_early_only_if_no_file_changed_that_a_review_may_read(
+  void the_action_ends_early_only_if_no_file_changed_that_can_affect_the_deployment(
       boolean expected, String path) throws Exception {
     repository.with(path, "changed\n");
     commit();

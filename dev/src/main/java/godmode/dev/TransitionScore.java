@@ -150,7 +150,7 @@ public final class TransitionScore {
             commit);
       }
     } finally {
-      run(work.getParent(), "rm", "-rf", work.toString());
+      run(clones, "rm", "-rf", work.toString());
     }
   }
 
