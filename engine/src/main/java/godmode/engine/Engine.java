@@ -274,4 +274,15 @@ public final class Engine {
         selector.select(new DesignBuilder(system, topology, declared, known()).designs(), topology);
     return reviewer.review(system, topology, designs, declared, policy, analysis.notices());
   }
+
+  /** Judges other designs of a reviewed system, without its acceptances and severities. */
+  public Review review(Review original, List<Design> designs) {
+    return reviewer.review(
+        original.system(),
+        original.topology(),
+        designs,
+        original.declared(),
+        FindingPolicy.NONE,
+        List.of());
+  }
 }

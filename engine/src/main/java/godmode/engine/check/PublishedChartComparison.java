@@ -89,7 +89,20 @@ final class PublishedChartComparison {
                 comparison.compare(folder, oldCharts, isOldDefinition.or(isNewDefinition));
               }
             });
-    return new Transitions(comparison.found, comparison.unjudged);
+    return new Transitions(
+        comparison.found,
+        comparison.unjudged,
+        withDefaults.safe().stream().filter(it -> !comparison.warnsOf(it.component())).toList());
+  }
+
+  private boolean warnsOf(String component) {
+    return isInDanger(component)
+        || unjudged.stream().anyMatch(it -> it.component().equals(component));
+  }
+
+  private boolean isInDanger(String component) {
+    return found.stream()
+        .anyMatch(it -> it.component().equals(component) && it.effect().isDangerous());
   }
 
   private StorageOptions chartsOf(Session session) {
@@ -120,7 +133,7 @@ final class PublishedChartComparison {
           .filter(it -> reported.add(key(it)))
           .forEach(it -> found.add(it.assuming(assumption, inRepository)));
       transitions.unjudged().stream()
-          .filter(it -> reported.add(key(it)))
+          .filter(it -> !isInDanger(it.component()) && reported.add(key(it)))
           .forEach(
               it ->
                   unjudged.add(

@@ -1,6 +1,7 @@
 package godmode.engine.check;
 
 import godmode.core.analysis.failure.Change;
+import godmode.core.analysis.transition.Improvements;
 import godmode.core.analysis.transition.Transitions;
 import godmode.core.assembly.evidence.DetectionSite;
 import godmode.core.assembly.evidence.Environment;
@@ -100,7 +101,12 @@ public record RevisionComparison(
         it ->
             requestedEnvironment.isEmpty()
                 || isSelected(it, requestedEnvironment.get(), currentReview);
-    List<ComparedDeployments> parts = ComparedDeployments.of(earlier, later);
+    ChangedLines removedLines = new ChangedLines(session.files(), earlierSession.files());
+    Review comparableEarlier =
+        new CommonKnowledge(earlier, later, removedLines).reduced(session.engine());
+    Review comparableLater =
+        new CommonKnowledge(later, earlier, changedLines).reduced(session.engine());
+    List<ComparedDeployments> parts = ComparedDeployments.of(comparableEarlier, comparableLater);
     SortedSet<String> editedFiles = changedLines.files();
     // Edited files that cannot be read make the comparison incomplete, and some changes undecided.
     UnreadChanges unread =
@@ -123,28 +129,34 @@ public record RevisionComparison(
         Stream.concat(modeledChanges.stream(), safeguardChanges.stream())
             .sorted(Comparator.comparing(Change::direction))
             .toList();
+    Transitions transitions =
+        Improvements.withRisks(
+            PublishedChartComparison.complete(
+                ComparedDeployments.transitions(ComparedDeployments.of(earlier, later)),
+                earlierSession,
+                session,
+                editedFiles),
+            modeledChanges,
+            comparableEarlier.designs(),
+            comparableLater.designs());
     // A full SHA-1 or SHA-256 commit ID is abbreviated; a branch or tag is shown as it is.
     String displayName =
         revision.matches("[0-9a-f]{40,64}") ? revision.substring(0, SHORT_ID) : revision;
     return new RevisionComparison(
         new PreviousFindings(
-            "revision " + displayName, knownFingerprints(earlier, later, currentReview)),
+            "revision " + displayName, knownFingerprints(earlier, comparableLater, currentReview)),
         new FailureChangesSinceRevision(
             displayName,
             changes,
             SystemChanges.between(
-                SystemAnalysis.of(earlier).stream()
+                SystemAnalysis.of(comparableEarlier).stream()
                     .filter(it -> isWanted.test(it.environment()))
                     .toList(),
-                SystemAnalysis.of(later)),
+                SystemAnalysis.of(comparableLater)),
             Stream.concat(uncomparedSubmodules.stream(), unread.inputs().stream()).toList(),
             unread.breaksInput(),
             List.of()),
-        atChangedLines(
-            PublishedChartComparison.complete(
-                ComparedDeployments.transitions(parts), earlierSession, session, editedFiles),
-            requestedEnvironment,
-            changedLines),
+        atChangedLines(transitions, requestedEnvironment, changedLines),
         currentReview.findings().stream()
             .filter(finding -> finding.places().stream().anyMatch(changedLines::touches))
             .map(Finding::fingerprint)
@@ -166,7 +178,7 @@ public record RevisionComparison(
 
   /**
    * The fingerprints that do not count as new: those of the earlier revision, and those that only
-   * an incomparable download causes.
+   * an incomparable download or the knowledge about one version causes.
    */
   private static SortedSet<String> knownFingerprints(
       Review earlier, Review later, Review fullReview) {

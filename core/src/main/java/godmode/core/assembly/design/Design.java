@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -159,6 +160,11 @@ public record Design(
   }
 
   private Design withoutObservations() {
+    return withFacts(Facts::withoutObservations);
+  }
+
+  /** The same design, with the facts of each cluster and service changed. */
+  public Design withFacts(UnaryOperator<Facts> change) {
     return new Design(
         id,
         environment,
@@ -174,8 +180,8 @@ public record Design(
                         it.dataClass(),
                         it.onOneHost(),
                         it.declared(),
-                        it.detected().withoutObservations(),
-                        it.facts().withoutObservations()))
+                        change.apply(it.detected()),
+                        change.apply(it.facts())))
             .toList(),
         services.stream()
             .map(
@@ -186,7 +192,7 @@ public record Design(
                         it.type(),
                         it.technology(),
                         it.onOneHost(),
-                        it.facts().withoutObservations()))
+                        change.apply(it.facts())))
             .toList(),
         channels,
         guards,

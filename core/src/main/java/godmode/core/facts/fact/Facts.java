@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Everything known about one subject: at most one fact for each attribute. */
@@ -67,6 +68,20 @@ public final class Facts {
   public Facts withoutObservations() {
     Map<String, Fact<?>> kept = new LinkedHashMap<>(byName);
     kept.values().removeIf(fact -> Ground.ofAny(fact.origins()) == Ground.OBSERVED);
+    return new Facts(owner, Collections.unmodifiableMap(kept));
+  }
+
+  /** These facts, where those that pass a test are unknown if they are unknown in the others. */
+  public Facts asUnknownAs(Facts others, Predicate<Fact<?>> mayBeForgotten) {
+    Map<String, Fact<?>> kept = new LinkedHashMap<>(byName);
+    byName.forEach(
+        (name, fact) -> {
+          if (fact instanceof Fact.Known
+              && others.get(fact.attribute()) instanceof Fact.Unknown
+              && mayBeForgotten.test(fact)) {
+            kept.compute(name, (unusedName, unusedFact) -> others.byName.get(name));
+          }
+        });
     return new Facts(owner, Collections.unmodifiableMap(kept));
   }
 
