@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,11 +46,9 @@ class ImprovementsTest {
 
   private record Store(Product product, Disk disk, int members) {
     Store edited(Random random) {
+      List<Disk> better = Stream.of(Disk.values()).filter(it -> it.compareTo(disk) > 0).toList();
       return random.nextBoolean()
-          ? new Store(
-              product,
-              Disk.values()[disk.ordinal() + 1 + random.nextInt(3 - disk.ordinal())],
-              members)
+          ? new Store(product, better.get(random.nextInt(better.size())), members)
           : new Store(product, disk, members + 2);
     }
 

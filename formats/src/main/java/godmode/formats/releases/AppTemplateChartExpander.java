@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Converts the values of the generic {@code app-template} chart into the objects that it would
@@ -26,6 +28,8 @@ public final class AppTemplateChartExpander {
           "cronjob", "CronJob",
           "job", "Job");
 
+  private static final int LATEST_CHECKED_MAJOR = 4;
+
   /** Matches the template action that prints {@code .Release.Name}. */
   private static final Pattern RELEASE_NAME = Pattern.compile("\\{\\{-? *\\.Release\\.Name *-?}}");
 
@@ -36,15 +40,14 @@ public final class AppTemplateChartExpander {
   private final ConfigNode values;
   private final SourceLocation chartLocation;
   private final AppTemplateProbes probes;
-  private final boolean isBeforeVersion4;
+  private final int major;
   private final List<ConfigNode> objects = new ArrayList<>();
 
   private AppTemplateChartExpander(String fullName, ConfigNode values, ChartReference reference) {
     ChartName chart = reference.chart().orElseThrow();
     this.releaseName = reference.release();
     this.probes = new AppTemplateProbes(chart);
-    // Matches a version or a range with a major version up to 3, such as "3.5.1" or "^2.0".
-    this.isBeforeVersion4 = chart.version().orElse("").matches("\\D*[0-3]\\..*");
+    this.major = majorOf(chart).orElse(LATEST_CHECKED_MAJOR);
     this.fullName = fullName;
     this.values = values;
     this.chartLocation = reference.at();
@@ -54,8 +57,47 @@ public final class AppTemplateChartExpander {
     return chart.name().equals("app-template");
   }
 
+  /** The major version of a version or a range, such as {@code 3.5.1} or {@code ^2.0}. */
+  private static Optional<Integer> majorOf(ChartName chart) {
+    return chart
+        .version()
+        .filter(it -> it.matches("\\D*\\d{1,3}\\..*"))
+        .map(it -> Integer.valueOf(it.replaceFirst("\\D*(\\d+).*", "$1")));
+  }
+
+  /** Whether the names of its objects were checked against the templates of its major version. */
+  public static boolean hasCheckedNames(ChartName chart) {
+    return majorOf(chart).filter(it -> it >= 2 && it <= LATEST_CHECKED_MAJOR).isPresent();
+  }
+
+  /** The major version and the values with which a release deviates from the usual claim names. */
+  public static String naming(ChartReference reference) {
+    ConfigNode values = merged(reference);
+    return Stream.concat(
+            AppTemplateClaimNames.GLOBAL_PATHS.stream().flatMap(it -> values.text(it).stream()),
+            values.entriesAt("persistence").stream()
+                .flatMap(
+                    claim ->
+                        AppTemplateClaimNames.KEYS.stream()
+                            .flatMap(it -> claim.value().text(it).stream())))
+        .sorted()
+        .collect(
+            Collectors.joining(
+                " ",
+                reference.chart().flatMap(AppTemplateChartExpander::majorOf).orElse(0) + " ",
+                ""));
+  }
+
   /** What a release of it deploys. */
   public static List<ConfigNode> objects(ChartReference reference) {
+    ConfigNode mergedValues = merged(reference);
+    String name = mergedValues.text("fullnameOverride").orElse(reference.release());
+    AppTemplateChartExpander expander = new AppTemplateChartExpander(name, mergedValues, reference);
+    expander.build();
+    return expander.objects;
+  }
+
+  private static ConfigNode merged(ChartReference reference) {
     ConfigNode mergedValues = ConfigTreeCopier.empty(reference.at());
     List<ConfigNode> layers = reference.values();
     // The layers come with the highest precedence first, so they are merged from the end.
@@ -65,10 +107,7 @@ public final class AppTemplateChartExpander {
               ? ConfigTreeCopier.over(layers.get(i), mergedValues)
               : mergedValues;
     }
-    String name = mergedValues.text("fullnameOverride").orElse(reference.release());
-    AppTemplateChartExpander expander = new AppTemplateChartExpander(name, mergedValues, reference);
-    expander.build();
-    return expander.objects;
+    return mergedValues;
   }
 
   private void build() {
@@ -111,18 +150,9 @@ public final class AppTemplateChartExpander {
         .toList();
   }
 
-  /** Since version 4, the only claim of a release is named like the release. */
   private ConfigNode claimName(ConfigNode.Entry claim) {
-    // The chart also does not repeat a key that equals the name of the release.
-    boolean hasPlainName =
-        (ownClaims().size() == 1 && !isBeforeVersion4) || claim.key().equals(fullName);
-    String name =
-        (hasPlainName ? fullName : fullName + "-" + claim.key())
-            + claim.value().text("suffix").map(suffix -> "-" + suffix).orElse("");
-    return claim
-        .value()
-        .at("forceRename")
-        .orElse(ConfigNode.scalar(claim.keyPlace(), name, /* quoted= */ true));
+    return withReleaseName(
+        new AppTemplateClaimNames(major, values, fullName).of(claim, ownClaims().size()));
   }
 
   /** The chart renders some values as templates, mostly for the name of the release. */
@@ -195,6 +225,12 @@ public final class AppTemplateChartExpander {
       return;
     }
     ConfigNode labels = labels(controllerId);
+    ConfigNode selector = labels;
+    // Version 4 selects its pods by another label, so an upgrade to it changes an immutable field.
+    if (major >= 4) {
+      labels = ConfigTreeCopier.with(labels, "app.kubernetes.io/controller", text(controllerId));
+      selector = ConfigTreeCopier.without(labels, "app.kubernetes.io/component");
+    }
     ConfigNode pod =
         mapping(
             "metadata", mapping("labels", labels),
@@ -202,7 +238,7 @@ public final class AppTemplateChartExpander {
     List<ConfigNode.Entry> spec = new ArrayList<>();
     controllerValues.entry("replicas").ifPresent(spec::add);
     update(controllerValues, type).ifPresent(spec::add);
-    spec.add(entry("selector", mapping("matchLabels", labels)));
+    spec.add(entry("selector", mapping("matchLabels", selector)));
     if (!claims(controllerValues).isEmpty()) {
       List<ConfigNode> templates =
           claims(controllerValues).stream()

@@ -76,6 +76,7 @@ final class WorstDeletion {
         deletion.onReplacement().isCertain(),
         fate.steps(),
         fate.evidence(),
-        fate.leavesSnapshot());
+        fate.leavesSnapshot(),
+        fate.isOptIn());
   }
 }

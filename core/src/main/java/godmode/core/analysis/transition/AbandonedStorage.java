@@ -206,8 +206,18 @@ final class AbandonedStorage {
       String message =
           Sentences.because(statement + (isEmptied ? ", and " + startsEmpty : ""), fate.because());
       List<?> values = List.of(storage.label(), emptyStart, fate.because());
-      verdicts.add(
-          Effect.DESTROYS, fate.isCertain(), topic, values, message, steps, evidence, former);
+      // An empty start blocks without an opt-in, so it must stay the effect that is reported.
+      boolean isEmptyStart = fate.isOptIn() && isEmptied;
+      (fate.isOptIn() && !isEmptyStart ? verdicts.optIn() : verdicts)
+          .add(
+              isEmptyStart ? Effect.STARTS_EMPTY : Effect.DESTROYS,
+              fate.isCertain(),
+              topic,
+              values,
+              message,
+              steps,
+              evidence,
+              former);
     } else if (fate.outcome() == Deletion.Outcome.REFUSED) {
       String statement = "applying this would delete " + storage.label() + ", which is refused";
       String message = Sentences.because(statement, fate.because());

@@ -91,15 +91,16 @@ record FieldEffects(Verdicts verdicts) {
     String replacementClause = change.phrase() + " replaces " + resourceLabel;
     BiConsumer<Effect, String> report =
         (effect, result) ->
-            verdicts.add(
-                effect,
-                fate.isCertain(),
-                change.name(),
-                List.of(resourceLabel, change.shownValues(), fate.because()),
-                Sentences.because(replacementClause + result, fate.because()),
-                change.rule().steps(),
-                List.of(change.at()),
-                fate.evidence());
+            (fate.isOptIn() ? verdicts.optIn() : verdicts)
+                .add(
+                    effect,
+                    fate.isCertain(),
+                    change.name(),
+                    List.of(resourceLabel, change.shownValues(), fate.because()),
+                    Sentences.because(replacementClause + result, fate.because()),
+                    change.rule().steps(),
+                    List.of(change.at()),
+                    fate.evidence());
     switch (fate.outcome()) {
       case DELETED -> report.accept(Effect.DESTROYS, " and deletes its data");
       case KEPT -> report.accept(Effect.STARTS_EMPTY, " with an empty one");

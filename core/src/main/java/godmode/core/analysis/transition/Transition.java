@@ -72,6 +72,21 @@ public record Transition(
         formerEvidence.stream().map(inRepository).toList());
   }
 
+  Transition asLikelyAndOptIn() {
+    return new Transition(
+        environment,
+        component,
+        effect,
+        /* isCertain= */ false,
+        /* isOptIn= */ true,
+        topic,
+        values,
+        message,
+        steps,
+        evidence,
+        formerEvidence);
+  }
+
   private Transition with(
       Environment where, List<String> how, List<SourceLocation> at, List<SourceLocation> former) {
     return new Transition(

@@ -175,12 +175,15 @@ public record Transitions(
           "it now has the values of an environment, which may be a second deployment", after.at());
       return;
     }
-    unpredictableChange(before, after)
-        .ifPresent(
-            change -> {
-              verdicts.transitions().clear();
-              verdicts.cannotJudge(change.rule().because(), change.at());
-            });
+    for (FieldChange change : unpredictableChanges(before, after)) {
+      // Hidden inputs decide which storage is used. A server that refuses its old data has no
+      // data on other storage either, so they cannot make that harmless.
+      if (!change.isKnown()
+          && verdicts.transitions().removeIf(it -> it.effect() != Effect.DOES_NOT_START)) {
+        verdicts.cannotJudge(change.rule().because(), change.at());
+      }
+      verdicts.transitions().replaceAll(Transition::asLikelyAndOptIn);
+    }
   }
 
   /**
@@ -210,12 +213,9 @@ public record Transitions(
         && !after.environment().equals(Environment.DEFAULT);
   }
 
-  /** A change after which the two revisions of an installation cannot be compared. */
-  private static Optional<FieldChange> unpredictableChange(
-      Installation before, Installation after) {
-    return FieldChange.between(unpredictableFields(before), unpredictableFields(after), after.at())
-        .stream()
-        .findFirst();
+  /** The changes of what decides about an installation besides the objects in the files. */
+  private static List<FieldChange> unpredictableChanges(Installation before, Installation after) {
+    return FieldChange.between(unpredictableFields(before), unpredictableFields(after), after.at());
   }
 
   private static List<Field> unpredictableFields(Installation installation) {

@@ -98,6 +98,7 @@ public record Deletion(
    * @param isCertain false if it rests on a usual default that the repository does not show
    * @param steps how to remove it on purpose without losing the data, as full sentences
    * @param leavesSnapshot whether the platform takes a final snapshot before it deletes the data
+   * @param isOptIn whether a change with this fate blocks only with {@code enforce: [changes]}
    */
   public record Fate(
       Outcome outcome,
@@ -105,7 +106,8 @@ public record Deletion(
       boolean isCertain,
       List<String> steps,
       List<SourceLocation> evidence,
-      boolean leavesSnapshot) {
+      boolean leavesSnapshot,
+      boolean isOptIn) {
     public Fate {
       steps = List.copyOf(steps);
       evidence = List.copyOf(evidence);
@@ -118,7 +120,14 @@ public record Deletion(
         boolean isCertain,
         List<String> steps,
         List<SourceLocation> evidence) {
-      this(outcome, because, isCertain, steps, evidence, /* leavesSnapshot= */ false);
+      this(
+          outcome,
+          because,
+          isCertain,
+          steps,
+          evidence,
+          /* leavesSnapshot= */ false,
+          /* isOptIn= */ false);
     }
 
     public static Fate of(Outcome outcome, String because) {
@@ -132,7 +141,13 @@ public record Deletion(
 
     /** The same fate, but with a final snapshot of the data. */
     public Fate withSnapshot() {
-      return new Fate(outcome, because, isCertain, steps, evidence, /* leavesSnapshot= */ true);
+      return new Fate(
+          outcome, because, isCertain, steps, evidence, /* leavesSnapshot= */ true, isOptIn);
+    }
+
+    /** The same fate, as one that is {@link #isOptIn} or not. */
+    public Fate optIn(boolean newIsOptIn) {
+      return new Fate(outcome, because, isCertain, steps, evidence, leavesSnapshot, newIsOptIn);
     }
 
     /**
@@ -148,7 +163,8 @@ public record Deletion(
           /* isCertain= */ false,
           steps,
           evidence,
-          leavesSnapshot);
+          leavesSnapshot,
+          isOptIn);
     }
   }
 

@@ -311,7 +311,7 @@ record DataHolderFields(DataHolder holder) {
     String because = "its module changes, too, and may read its inputs differently";
     return new Field(
         "version",
-        FieldValue.hidden(written.toString()),
+        FieldValue.unknown(written.toString()),
         FieldRule.of(Behavior.UNPREDICTABLE, because, List.of()),
         written.isEmpty() ? holder.resource.at() : written.get(written.size() - 1).span().start());
   }

@@ -147,17 +147,19 @@ record Applier(
             + " itself, first apply a change that only gives it the annotation "
             + tool.protection()
             + ".");
-    return new Fate(fate.outcome(), fate.because(), fate.isCertain(), steps, fate.evidence());
+    return new Fate(fate.outcome(), fate.because(), fate.isCertain(), steps, fate.evidence())
+        .optIn(fate.isOptIn());
   }
 
   /** A fate with one more cause before its own. */
   static Fate after(String cause, boolean isCertain, SourceLocation at, Fate fate) {
     return new Fate(
-        fate.outcome(),
-        fate.outcome() == Outcome.DELETED ? cause + ", and " + fate.because() : fate.because(),
-        isCertain && fate.isCertain(),
-        fate.steps(),
-        Stream.concat(Stream.of(at), fate.evidence().stream()).toList());
+            fate.outcome(),
+            fate.outcome() == Outcome.DELETED ? cause + ", and " + fate.because() : fate.because(),
+            isCertain && fate.isCertain(),
+            fate.steps(),
+            Stream.concat(Stream.of(at), fate.evidence().stream()).toList())
+        .optIn(fate.isOptIn());
   }
 
   Behavior onImmutableChange(KubernetesObject applied) {

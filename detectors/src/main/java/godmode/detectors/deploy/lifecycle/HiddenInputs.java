@@ -5,6 +5,7 @@ import godmode.core.facts.resource.FieldRule;
 import godmode.core.facts.resource.FieldRule.Behavior;
 import godmode.core.facts.resource.FieldValue;
 import godmode.core.facts.resource.Resource;
+import godmode.formats.helm.ChartName;
 import godmode.formats.kubernetes.KubernetesObjects;
 import godmode.formats.releases.AppTemplateChartExpander;
 import godmode.formats.releases.ChartReference;
@@ -31,6 +32,9 @@ final class HiddenInputs {
    */
   private final Set<String> inputs = new TreeSet<>();
 
+  /** What decides the names in a chart whose templates godmode models; empty for other objects. */
+  private String modelledNaming = "";
+
   /**
    * Starts with the inputs that are hidden for all of these objects.
    *
@@ -49,12 +53,14 @@ final class HiddenInputs {
       release.values().stream().filter(ConfigNode::isUnresolved).forEach(this::text);
       // The objects of the generic chart app-template are derived without its templates, whose
       // names differ between major versions.
-      release
-          .chart()
-          .filter(AppTemplateChartExpander::matches)
-          .ifPresent(
-              // Keeps only the major version.
-              chart -> add("app-template " + chart.version().orElse("").replaceFirst("\\..*", "")));
+      Optional<ChartName> generic = release.chart().filter(AppTemplateChartExpander::matches);
+      if (generic.filter(AppTemplateChartExpander::hasCheckedNames).isPresent()) {
+        modelledNaming = AppTemplateChartExpander.naming(release);
+      } else {
+        // Keeps only the major version.
+        generic.ifPresent(
+            it -> add("app-template " + it.version().orElse("").replaceFirst("\\..*", "")));
+      }
     }
   }
 
@@ -82,7 +88,10 @@ final class HiddenInputs {
     List<Field> fields = new ArrayList<>(resource.fields());
     if (!inputs.isEmpty()) {
       fields.add(
-          new Field("hidden inputs", FieldValue.hidden(inputs.toString()), RULE, resource.at()));
+          new Field("hidden inputs", FieldValue.unknown(inputs.toString()), RULE, resource.at()));
+    }
+    if (!modelledNaming.isEmpty()) {
+      fields.add(new Field("modelled naming", FieldValue.of(modelledNaming), RULE, resource.at()));
     }
     return resource.with(fields);
   }

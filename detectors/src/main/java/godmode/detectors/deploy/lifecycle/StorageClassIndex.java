@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,17 @@ final class StorageClassIndex {
   private static final String RETAIN_STEP =
       "If the data is still needed, back it up, and set persistentVolumeReclaimPolicy: Retain on"
           + " its PersistentVolumes before you apply the change.";
+
+  /** People name a class after a policy that differs from the usual one. */
+  private static final Pattern KEEPING_NAME = Pattern.compile("retain|manual|static");
+
+  private static final Fate USUALLY_DELETED =
+      new Fate(
+          Outcome.DELETED,
+          "most storage classes delete a volume with its claim",
+          /* isCertain= */ false,
+          List.of(RETAIN_STEP),
+          List.of());
 
   private final List<Declared> classesAndVolumes = new ArrayList<>();
   private final Map<Environment, View> views = new HashMap<>();
@@ -153,7 +166,11 @@ final class StorageClassIndex {
      */
     Fate fateOfClass(Optional<ConfigNode> written) {
       if (written.filter(CanonicalValues::isUnknown).isPresent()) {
-        return Fate.of(Outcome.UNKNOWN, "its storage class is not known");
+        // The name matters only if there is a sign of a class that keeps its volumes.
+        return KEEPING_NAME.matcher(written.get().written().toLowerCase(Locale.ROOT)).find()
+                || hasOnlyKeepingClasses()
+            ? Fate.of(Outcome.UNKNOWN, "its storage class is not known")
+            : USUALLY_DELETED.optIn(true);
       }
       Optional<String> name = written.flatMap(ConfigNode::text).or(this::defaultName);
       Optional<KubernetesObject> volume = name.map(volumesByClass::get);
@@ -162,17 +179,17 @@ final class StorageClassIndex {
       } else if (name.filter(classesByName::containsKey).isPresent()) {
         return ofPolicy(name.map(classesByName::get).orElseThrow(), "reclaimPolicy", "Delete");
       }
-      // An empty name means a manually created volume. People name a class after a policy that
-      // differs from the usual one.
-      if (name.filter(it -> it.isEmpty() || it.matches(".*(retain|manual|static).*")).isPresent()) {
-        return Fate.of(Outcome.UNKNOWN, "the reclaim policy of its volume is not known");
-      }
-      return new Fate(
-          Outcome.DELETED,
-          "most storage classes delete a volume with its claim",
-          /* isCertain= */ false,
-          List.of(RETAIN_STEP),
-          List.of());
+      // An empty name means a manually created volume.
+      return name.filter(it -> it.isEmpty() || KEEPING_NAME.matcher(it).find()).isPresent()
+          ? Fate.of(Outcome.UNKNOWN, "the reclaim policy of its volume is not known")
+          : USUALLY_DELETED;
+    }
+
+    /** Whether the repository declares classes, and all of them keep their volumes. */
+    private boolean hasOnlyKeepingClasses() {
+      return !classesByName.isEmpty()
+          && classesByName.values().stream()
+              .allMatch(it -> ofPolicy(it, "reclaimPolicy", "Delete").outcome() != Outcome.DELETED);
     }
 
     private static Fate ofPolicy(KubernetesObject holder, String path, String defaultPolicy) {

@@ -150,17 +150,13 @@ final class WorkloadResources {
                 "Apply a change that only sets whenScaled: Retain, and scale down afterwards."));
     Optional<ConfigNode> template =
         pods.mounts().stream().flatMap(it -> it.template().stream()).findFirst();
+    Deletion.Fate fate =
+        claims.classes(workload.objects()).fateOfClaim(storage.id().name(), template.orElseThrow());
     return object
         .root()
         .get("spec.replicas")
         .filter(it -> it.number().isPresent())
-        .filter(
-            replicas ->
-                claims
-                        .classes(workload.objects())
-                        .fateOfClaim(storage.id().name(), template.orElseThrow())
-                        .outcome()
-                    == Outcome.DELETED)
+        .filter(unused -> fate.outcome() == Outcome.DELETED && !fate.isOptIn())
         .map(
             replicas ->
                 new Field(
