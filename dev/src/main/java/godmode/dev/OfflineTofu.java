@@ -77,17 +77,26 @@ final class OfflineTofu {
     this.folder = folder;
     this.provider = provider;
     this.settings = settings;
-    Files.writeString(
-        folder.resolve("tofurc"),
-        "provider_installation {\n dev_overrides {\n \"hashicorp/%s\" = \"%s\"\n }\n}\n"
-            .formatted(provider, pluginFolder.toAbsolutePath()));
-    Files.writeString(folder.resolve("az"), AZURE_CLI).toFile().setExecutable(true);
+    prepare(folder, Map.of(provider, pluginFolder));
     write(List.of());
     schemas =
-        Json.read(run("providers", "schema", "-json"))
+        Json.read(run(folder, "providers", "schema", "-json"))
             .path("provider_schemas")
             .path("registry.opentofu.org/hashicorp/" + provider)
             .path("resource_schemas");
+  }
+
+  /** Makes OpenTofu use these local providers in a folder. */
+  static void prepare(Path folder, Map<String, Path> pluginsByProvider) throws IOException {
+    StringBuilder overrides = new StringBuilder();
+    pluginsByProvider.forEach(
+        (name, plugin) ->
+            overrides.append(
+                "\"hashicorp/%s\" = \"%s\"\n".formatted(name, plugin.toAbsolutePath())));
+    Files.writeString(
+        folder.resolve("tofurc"),
+        "provider_installation {\n dev_overrides {\n" + overrides + "}\n}\n");
+    Files.writeString(folder.resolve("az"), AZURE_CLI).toFile().setExecutable(true);
   }
 
   JsonNode schema(String type) {
@@ -98,7 +107,8 @@ final class OfflineTofu {
   List<Problem> validate(List<Block> blocks) throws Exception {
     Map<Integer, JsonPointer> pointersByLine = write(blocks);
     List<Problem> problems = new ArrayList<>();
-    for (JsonNode diagnostic : Json.list(Json.read(run("validate", "-json")), "diagnostics")) {
+    for (JsonNode diagnostic :
+        Json.list(Json.read(run(folder, "validate", "-json")), "diagnostics")) {
       if (Json.text(diagnostic, "severity").equals("error")) {
         JsonPointer pointer = pointersByLine.get(diagnostic.at("/range/start/line").asInt());
         // An error outside the resource blocks is a fault of this setup.
@@ -124,9 +134,10 @@ final class OfflineTofu {
     write(blocks);
     Files.deleteIfExists(folder.resolve("terraform.tfstate"));
     Files.deleteIfExists(folder.resolve("plan"));
-    String planLog = run("plan", "-refresh=false", "-json", "-out=plan");
+    String planLog = run(folder, "plan", "-refresh=false", "-json", "-out=plan");
     Map<Integer, JsonNode> created = new HashMap<>();
-    for (JsonNode change : Json.list(Json.read(run("show", "-json", "plan")), "resource_changes")) {
+    for (JsonNode change :
+        Json.list(Json.read(run(folder, "show", "-json", "plan")), "resource_changes")) {
       index(Json.text(change, "address")).ifPresent(i -> created.put(i, change.path("change")));
     }
     return requireSome(created, blocks, planLog);
@@ -156,9 +167,10 @@ final class OfflineTofu {
     }
     Files.writeString(folder.resolve("terraform.tfstate"), state.toString());
     Files.deleteIfExists(folder.resolve("plan"));
-    String planLog = run("plan", "-refresh=false", "-json", "-out=plan");
+    String planLog = run(folder, "plan", "-refresh=false", "-json", "-out=plan");
     Map<Integer, Boolean> replaced = new HashMap<>();
-    for (JsonNode change : Json.list(Json.read(run("show", "-json", "plan")), "resource_changes")) {
+    for (JsonNode change :
+        Json.list(Json.read(run(folder, "show", "-json", "plan")), "resource_changes")) {
       // A replacement is a deletion together with a creation.
       boolean isReplaced = Json.texts(change.path("change"), "actions").contains("delete");
       index(Json.text(change, "address")).ifPresent(i -> replaced.put(i, isReplaced));
@@ -224,7 +236,7 @@ final class OfflineTofu {
     return pointersByLine;
   }
 
-  private String run(String... arguments) throws Exception {
+  static String run(Path folder, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("unshare", "--map-root-user", "--net", "tofu"));
     command.addAll(List.of(arguments));
     Path out = folder.resolve("out");

@@ -72,7 +72,7 @@ class RecordedPlansTest {
       Change change = changes.get(i);
       String address = change.type() + ".r" + i;
       String argument = change.type() + " " + change.argument();
-      if (change.dependsOnState()) {
+      if (change.dependsOnState() && withData.contains(address)) {
         assertThat(unjudged).as(argument).contains(address);
       } else if (unjudged.contains(address)) {
         open.add(argument);
@@ -91,7 +91,12 @@ class RecordedPlansTest {
     assertThat(known).noneMatch(line -> line.startsWith("aws_"));
     // A resource without its own region or project takes that of Google's provider, which is not
     // read.
-    assertThat(open).filteredOn(it -> !it.matches("google_.* (region|project)")).isSubsetOf(known);
+    assertThat(open)
+        .filteredOn(it -> !it.matches("google_.* (region|project)"))
+        // An upgrade in place is questioned on purpose, and another engine comes with its own
+        // version.
+        .filteredOn(it -> !it.matches(".*version|aws_elasticache_replication_group engine"))
+        .isSubsetOf(known);
   }
 
   private static List<Change> recorded(String provider) throws IOException {

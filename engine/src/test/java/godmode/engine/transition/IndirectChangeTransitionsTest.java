@@ -129,7 +129,7 @@ class IndirectChangeTransitionsTest {
     assertThat(effects(kafka("aws_subnet.b.id"), kafka("aws_subnet.b.id, aws_subnet.c.id")))
         .containsExactly("destroys");
     assertThat(effects(kafka("aws_subnet.b.id"), kafka("aws_subnet.c.id")))
-        .containsExactly("not judged");
+        .containsExactly("destroys");
   }
 
   private static Map<String, String> helmfile(String keys) {

@@ -103,7 +103,8 @@ class PartlyKnownTransitionsTest {
         }
         """;
     assertThat(describe("main.tf", before, before.replace("alice", "bob")))
-        .containsExactly("not judged: username may change, and the files do not show both values");
+        .containsExactly(
+            "not judged: changing username may replace aws_db_instance.orders; check the plan or change set");
     assertThat(describe("main.tf", before, before.replace("first-", "second-"))).isEmpty();
   }
 
@@ -120,7 +121,7 @@ class PartlyKnownTransitionsTest {
         """;
     assertThat(describe("stack.yaml", before, before.replace("alice", "bob")))
         .containsExactly(
-            "not judged: MasterUsername may change, and the files do not show both values");
+            "not judged: changing MasterUsername may replace the AWS::RDS::DBInstance Orders; check the plan or change set");
   }
 
   @Test
@@ -144,7 +145,7 @@ class PartlyKnownTransitionsTest {
     assertThat(describe("main.tf", before, after))
         .singleElement()
         .asString()
-        .startsWith("not judged: changing the meta-argument from count to for_each");
+        .startsWith("rejected: changing the meta-argument from count to for_each");
     assertThat(describe("main.tf", before, after + moved)).isEmpty();
   }
 }

@@ -146,7 +146,7 @@ class TerraformTransitionsTest {
     String unknown = variable + database("a", "count = var.n");
 
     assertThat(effects(unknown, database("a", "for_each = toset([\"eu\"])")))
-        .containsExactly("not judged");
+        .containsExactly("destroys");
     assertThat(effects(database("a", "for_each = toset([\"eu\"])"), unknown))
         .containsExactly("not judged");
     assertThat(
@@ -270,7 +270,7 @@ class TerraformTransitionsTest {
   }
 
   @Test
-  void an_argument_counts_only_if_both_values_are_known_and_applied() {
+  void an_argument_counts_only_if_its_value_changes_and_is_applied() {
     String keys = "resource \"aws_kms_key\" \"x\" {}\nresource \"aws_kms_key\" \"y\" {}\n";
     String withKey = keys + database("a", "kms_key_id = aws_kms_key.x.arn");
     String ignored = "lifecycle {\nignore_changes = [db_name]\n}";
@@ -285,7 +285,8 @@ class TerraformTransitionsTest {
         .containsExactly("destroys");
     assertThat(change(withKey, withKey.replace("x.arn", "y.arn")))
         .containsExactly(
-            "not judged: kms_key_id may change, and the files do not show both values");
+            "destroys: changing kms_key_id replaces aws_db_instance.a and deletes its data"
+                + UNSAVED);
   }
 
   @Test
@@ -316,7 +317,9 @@ class TerraformTransitionsTest {
             change(
                 old,
                 database("a", version.formatted("16.2"), "allow_major_version_upgrade = true")))
-        .isEmpty();
+        .singleElement()
+        .asString()
+        .startsWith("not judged: changing engine_version from 15.6 to 16.2: ");
   }
 
   @Test

@@ -2,6 +2,7 @@ package godmode.formats.cloudformation;
 
 import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Functions;
+import godmode.formats.hcl.Origin;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Value;
 import godmode.formats.hcl.YamlValueConverter;
@@ -51,7 +52,8 @@ final class IntrinsicFunctions {
           span, node.items().stream().map(this::evaluate).filter(item -> !item.isNull()).toList());
     } else if (node.written().contains("{{resolve:")) {
       // CloudFormation looks up {{resolve:...}} in SSM or Secrets Manager during the deployment.
-      return Value.unknown(span, "it is a dynamic reference");
+      return Value.unknown(span, "it is a dynamic reference")
+          .madeBy(Origin.SECRET, List.of(Value.of(span, node.written())));
     } else if (!node.isMapping()) {
       return YamlValueConverter.value(node);
     }
@@ -103,7 +105,7 @@ final class IntrinsicFunctions {
       case "Select/2" -> call("element", List.of(arguments.get(1), arguments.get(0)), span);
       case "Split/2" -> split(arguments.get(0).partialText(), arguments.get(1));
       case "FindInMap/3" -> findInMap(arguments, span);
-      default -> malformed(name, span).derivedFrom(arguments);
+      default -> malformed(name, span).derivedFrom(arguments).madeBy(name, arguments);
     };
   }
 
@@ -176,9 +178,13 @@ final class IntrinsicFunctions {
         .flag()
         .map(isTrue -> evaluate(nodes.get(isTrue ? 1 : 2)))
         .orElseGet(
-            () ->
-                Value.unknown(span, conditionValue.reason())
-                    .derivedFrom(List.of(evaluate(nodes.get(1)), evaluate(nodes.get(2)))));
+            () -> {
+              Value then = evaluate(nodes.get(1));
+              Value otherwise = evaluate(nodes.get(2));
+              return Value.unknown(span, conditionValue.reason())
+                  .derivedFrom(List.of(then, otherwise))
+                  .madeBy(Origin.CONDITIONAL, List.of(conditionValue, then, otherwise));
+            });
   }
 
   /**
@@ -203,7 +209,9 @@ final class IntrinsicFunctions {
     // CloudFormation looks up {{resolve:...}} in SSM or Secrets Manager during the deployment. A
     // first argument that is no plain text cannot be evaluated either.
     return text.contains("{{resolve:") || !nodes.get(0).isScalar()
-        ? Value.unknown(span, "it is a dynamic reference").derivedFrom(parts)
+        ? Value.unknown(span, "it is a dynamic reference")
+            .derivedFrom(parts)
+            .madeBy(Origin.SECRET, List.of(joined))
         : joined;
   }
 }

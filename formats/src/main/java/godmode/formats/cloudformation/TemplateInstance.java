@@ -1,6 +1,7 @@
 package godmode.formats.cloudformation;
 
 import godmode.formats.hcl.EvaluationBudget;
+import godmode.formats.hcl.Origin;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Value;
 import godmode.formats.hcl.YamlValueConverter;
@@ -148,6 +149,11 @@ final class TemplateInstance {
       return resource(resource.get()).get(attribute.substring("Outputs.".length()), span);
     }
     return Value.unknown(span, "it is known only after " + name + " is created")
+        .madeBy(
+            Origin.MEMBER,
+            List.of(
+                Value.map(span, Map.of()).ofResource(addressPrefix + name),
+                Value.of(span, attribute.isEmpty() ? "id" : attribute)))
         .ofResource(addressPrefix + name);
   }
 

@@ -181,8 +181,15 @@ public final class Evaluator {
       scope.undecided("[]", List.of(owner, key), at);
     }
     return key.text()
-        .map(name -> owner.get(name, at))
-        .orElseGet(() -> Functions.undetermined(at, List.of(key, owner)));
+        .map(
+            name ->
+                owner.isKnown()
+                    ? owner.get(name, at)
+                    : owner.get(name, at).madeBy(Origin.INDEX, List.of(owner, key)))
+        .orElseGet(
+            () ->
+                Functions.undetermined(at, List.of(key, owner))
+                    .madeBy(Origin.INDEX, List.of(owner, key)));
   }
 
   private Value splat(Value owner, List<Step> steps, Span at) {
@@ -232,7 +239,9 @@ public final class Evaluator {
     }
     scope.undecided("?:", List.of(then, otherwise), conditional.span());
     String reason = condition.isKnown() ? "a condition is not true or false" : condition.reason();
-    return Value.unknown(conditional.span(), reason).derivedFrom(List.of(then, otherwise));
+    return Value.unknown(conditional.span(), reason)
+        .derivedFrom(List.of(then, otherwise))
+        .madeBy(Origin.CONDITIONAL, List.of(condition, then, otherwise));
   }
 
   /** The result of a conditional has a type that the other result fits, too. */
@@ -278,7 +287,9 @@ public final class Evaluator {
           with(loop.keyName(), collection)
               .with(loop.valueName(), collection)
               .evaluate(loop.value());
-      return Functions.undetermined(loop.span(), List.of(collection)).derivedFrom(List.of(body));
+      return Functions.undetermined(loop.span(), List.of(collection))
+          .derivedFrom(List.of(body))
+          .madeBy("for", List.of(collection, body));
     }
     List<Value> values = new ArrayList<>();
     // These are the conditions and keys whose values are unknown; one makes the whole result
@@ -301,7 +312,10 @@ public final class Evaluator {
       }
     }
     if (!undecided.isEmpty()) {
-      return Functions.undetermined(loop.span(), undecided).derivedFrom(values);
+      return Functions.undetermined(loop.span(), undecided)
+          .derivedFrom(values)
+          .madeBy(
+              "for", List.of(Value.list(loop.span(), undecided), Value.list(loop.span(), values)));
     }
     if (loop.key().isEmpty()) {
       return Value.list(loop.span(), values);

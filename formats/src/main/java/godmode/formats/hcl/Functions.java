@@ -45,11 +45,16 @@ public final class Functions {
     if (!TOLERATE_ERRORS.contains(name) && arguments.all().stream().anyMatch(Functions::isError)) {
       return undetermined(arguments.at(), arguments.all());
     }
+    Value result;
     try {
-      return apply(name, arguments);
+      result = apply(name, arguments);
     } catch (Arguments.Unusable e) {
-      return undetermined(arguments.at(), arguments.all());
+      result = undetermined(arguments.at(), arguments.all());
     }
+    // A value that is only passed on has the span and the origin of its source. The unknown value
+    // that coalesce passes on may turn out empty, so the other arguments still matter.
+    boolean isNew = result.origin().isEmpty() && result.span().equals(arguments.at());
+    return isNew || name.equals("coalesce") ? result.madeBy(name, arguments.all()) : result;
   }
 
   private static boolean isError(Value value) {

@@ -91,8 +91,16 @@ final class TextFunctions {
       return Value.of(span, text).derivedFrom(parts);
     }
     return firstNonText.get().kind() == Value.Kind.UNKNOWN
-        ? Value.partial(span, text, firstNonText.get().reason()).derivedFrom(parts)
+        ? Value.partial(span, text, firstNonText.get().reason())
+            .derivedFrom(parts)
+            .madeBy(Origin.TEXT, separated(parts, Value.of(span, separator)))
         : Value.error(span, "a part of a string is not text").derivedFrom(parts);
+  }
+
+  private static List<Value> separated(List<Value> parts, Value separator) {
+    return separator.partialText().isEmpty()
+        ? parts
+        : parts.stream().flatMap(part -> Stream.of(separator, part)).skip(1).toList();
   }
 
   private static Value join(Arguments arguments) {

@@ -64,6 +64,7 @@ public final class Value {
    * @param weight its size, as {@link #WEIGHT_MAX} defines it
    * @param depth its levels of nesting; 1 for a scalar
    * @param type null for a tuple or object, whose type follows from its parts
+   * @param origin how an unknown value was made; null if it is an input
    */
   private record Content(
       Kind kind,
@@ -73,7 +74,8 @@ public final class Value {
       Map<String, Value> entries,
       long weight,
       int depth,
-      @Nullable Type type) {}
+      @Nullable Type type,
+      @Nullable Origin origin) {}
 
   private final Content content;
 
@@ -115,7 +117,7 @@ public final class Value {
     return weight > WEIGHT_MAX
         ? unknown(span, "the value is too large")
         : new Value(
-            new Content(kind, text, reason, List.of(), Map.of(), weight, 1, leafType(kind)),
+            new Content(kind, text, reason, List.of(), Map.of(), weight, 1, leafType(kind), null),
             span,
             /* isLiteral= */ false,
             Set.of(),
@@ -149,7 +151,7 @@ public final class Value {
     }
 
     Type type = kind == Kind.UNKNOWN ? Type.STRING : null;
-    Content content = new Content(kind, GAP, reason, items, entries, weight, depth + 1, type);
+    Content content = new Content(kind, GAP, reason, items, entries, weight, depth + 1, type, null);
     return new Value(
             content, span, /* isLiteral= */ false, Set.of(), /* isOfResource= */ false, Set.of())
         .derivedFrom(children);
@@ -226,8 +228,33 @@ public final class Value {
             entries(),
             weight(),
             content.depth,
-            type);
+            type,
+            content.origin);
     return new Value(typed, span, isLiteral, references, isOfResource, secretHashes);
+  }
+
+  /** The same value with the operation that gave it, which is kept only if it is unknown. */
+  public Value madeBy(String operation, List<Value> operands) {
+    if (kind() != Kind.UNKNOWN) {
+      return this;
+    }
+    Content traced =
+        new Content(
+            kind(),
+            content.text,
+            reason(),
+            content.items,
+            entries(),
+            weight(),
+            content.depth,
+            content.type,
+            new Origin(operation, operands));
+    return new Value(traced, span, isLiteral, references, isOfResource, secretHashes);
+  }
+
+  /** How an unknown value was made; empty if it is an input, or known. */
+  public Optional<Origin> origin() {
+    return Optional.ofNullable(content.origin);
   }
 
   /** Another scalar with the place and the references of this one. */
@@ -259,7 +286,8 @@ public final class Value {
             Collections.unmodifiableMap(entries),
             weight(),
             content.depth,
-            content.type);
+            content.type,
+            content.origin);
     boolean keepsSpan = !isMoved.test(span);
     return new Value(
         relocatedContent,
@@ -316,7 +344,8 @@ public final class Value {
             Set.of(),
             /* isOfResource= */ false,
             hash)
-        .derivedFrom(List.of(this));
+        .derivedFrom(List.of(this))
+        .madeBy(Origin.SECRET, List.of(this));
   }
 
   /** Changes with the concealed values that it is made from. It must not be printed. */
@@ -455,7 +484,7 @@ public final class Value {
     if (!isKnown()) {
       // An encoded structure is a string, so its items cannot be accessed.
       return content.items.isEmpty()
-          ? withType(type().at(key))
+          ? withType(type().at(key)).madeBy(Origin.MEMBER, List.of(this, of(accessSpan, key)))
           : unknown(accessSpan, reason()).derivedFrom(List.of(this));
     }
     // An index of at most nine digits fits in an int.
@@ -466,7 +495,9 @@ public final class Value {
     String address = references.iterator().next();
     // A resource's argument that is null counts as not set.
     if (member == null || member.isNull()) {
-      member = unknown(accessSpan, "it is known only after " + address + " is created");
+      member =
+          unknown(accessSpan, "it is known only after " + address + " is created")
+              .madeBy(Origin.MEMBER, List.of(this, of(accessSpan, key)));
     }
     return member.ofResource(address);
   }

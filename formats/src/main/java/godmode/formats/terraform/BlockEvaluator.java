@@ -4,6 +4,7 @@ import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Evaluator;
 import godmode.formats.hcl.Evaluator.Element;
 import godmode.formats.hcl.Expression;
+import godmode.formats.hcl.Origin;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Value;
 import java.util.ArrayList;
@@ -85,7 +86,9 @@ final class BlockEvaluator {
       // resources.
       Value sampleBlock = value(content.get(0), evaluator.with(iterator, collection));
       return List.of(
-          Value.unknown(span, collection.reason()).derivedFrom(List.of(collection, sampleBlock)));
+          Value.unknown(span, collection.reason())
+              .derivedFrom(List.of(collection, sampleBlock))
+              .madeBy(Origin.INSTANCES, List.of(sampleBlock)));
     }
     List<Value> blocks = new ArrayList<>();
     for (Element element : Evaluator.elements(collection)) {

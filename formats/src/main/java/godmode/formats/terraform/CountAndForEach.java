@@ -4,6 +4,7 @@ import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Evaluator;
 import godmode.formats.hcl.Evaluator.Element;
 import godmode.formats.hcl.Expression;
+import godmode.formats.hcl.Origin;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Value;
 import java.util.ArrayList;
@@ -96,7 +97,10 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
             ? "the number of instances is unknown"
             : countOrCollection.reason();
     Value unknown =
-        Value.unknown(countOrCollection.span(), reason).derivedFrom(List.of(countOrCollection));
+        Value.unknown(countOrCollection.span(), reason)
+            .derivedFrom(List.of(countOrCollection))
+            .madeBy(
+                iteratorName, iteratorName.equals("each") ? List.of(countOrCollection) : List.of());
     Instance representative =
         new Instance(/* key= */ "", /* suffix= */ "", evaluator.with(iteratorName, unknown));
     return new CountAndForEach(Shape.UNKNOWN, List.of(representative), at, reason);
@@ -128,6 +132,12 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
         : Optional.empty();
   }
 
+  /** The same, with an unknown number of instances in the place of none. */
+  CountAndForEach switchedOn(Body.Block block, Evaluator evaluator) {
+    String iteratorName = block.body().attribute("count").isPresent() ? "count" : "each";
+    return instances.isEmpty() ? unknown(iteratorName, Value.nothing(at), evaluator, at) : this;
+  }
+
   boolean isCertain() {
     return shape != Shape.UNKNOWN;
   }
@@ -137,7 +147,8 @@ record CountAndForEach(Shape shape, List<Instance> instances, Span at, String re
     return switch (shape) {
       case SINGLE -> values.get(0);
       case LIST -> Value.list(at, values);
-      case UNKNOWN -> Value.unknown(at, reason).derivedFrom(values);
+      case UNKNOWN ->
+          Value.unknown(at, reason).derivedFrom(values).madeBy(Origin.INSTANCES, values);
       case MAP -> {
         Map<String, Value> byKey = new LinkedHashMap<>();
         for (int i = 0; i < values.size(); i++) {

@@ -6,6 +6,7 @@ import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Conversion;
 import godmode.formats.hcl.EvaluationBudget;
 import godmode.formats.hcl.Evaluator;
+import godmode.formats.hcl.Origin;
 import godmode.formats.hcl.Scope;
 import godmode.formats.hcl.Span;
 import godmode.formats.hcl.Type;
@@ -39,6 +40,7 @@ final class ModuleInstance implements Scope {
    * @param disabled collects the resources and module calls that have no instances
    * @param state collects the blocks that concern Terraform's state, such as {@code moved}
    * @param dangling collects the references of the root module to what it does not declare
+   * @param switchesOn whether blocks without instances are evaluated as if they had some
    */
   record Run(
       Invocation invocation,
@@ -48,7 +50,8 @@ final class ModuleInstance implements Scope {
       List<Resource> resources,
       List<Resource> disabled,
       StateBlocks state,
-      List<StateHandling.Address> dangling) {
+      List<StateHandling.Address> dangling,
+      boolean switchesOn) {
     TerraformFiles files() {
       return resolver.files();
     }
@@ -193,8 +196,9 @@ final class ModuleInstance implements Scope {
   private static Value remoteOutput(Value state, String output, Span at) {
     Value value = state.get("outputs", at);
     String address = state.references().iterator().next();
-    return value.derivedFrom(
-        List.of(value.ofResource(address + StateHandling.Shared.OUTPUT + output)));
+    return value
+        .derivedFrom(List.of(value.ofResource(address + StateHandling.Shared.OUTPUT + output)))
+        .madeBy(Origin.MEMBER, List.of(state, Value.of(at, "outputs." + output)));
   }
 
   private Value workspace(Span at) {
@@ -298,7 +302,7 @@ final class ModuleInstance implements Scope {
   }
 
   private Value instantiate(String type, String reference, Body.Block block) {
-    CountAndForEach repetition = CountAndForEach.of(block, evaluator);
+    CountAndForEach repetition = repetition(block);
     noteMissingInstances(repetition, type, reference, block);
     List<Value> instances = new ArrayList<>();
     for (CountAndForEach.Instance instance : repetition.instances()) {
@@ -306,7 +310,10 @@ final class ModuleInstance implements Scope {
       Map<String, Value> attributes = BlockEvaluator.arguments(block.body(), instance.evaluator());
       String address = addressPrefix + reference + instance.suffix();
       Set<String> undecidedConditions = conditions(repetition, reference);
-      run.resources().add(resource(type, address, block, attributes, undecidedConditions));
+      run.resources()
+          .add(
+              resource(
+                  type, address, block, attributes, undecidedConditions, instance.evaluator()));
       // The outputs of a module have nothing to do with its arguments of the same name.
       Map<String, Value> visibleAttributes =
           new LinkedHashMap<>(block.type().equals("module") ? Map.of() : attributes);
@@ -321,15 +328,26 @@ final class ModuleInstance implements Scope {
     return repetition.collect(instances);
   }
 
+  private CountAndForEach repetition(Body.Block block) {
+    CountAndForEach repetition = CountAndForEach.of(block, evaluator);
+    // An installed module switches off what its caller does not ask for.
+    return run.switchesOn() && ownCall.isEmpty()
+        ? repetition.switchedOn(block, evaluator)
+        : repetition;
+  }
+
   private Resource resource(
       String type,
       String address,
       Body.Block block,
       Map<String, Value> attributes,
-      Set<String> undecidedConditions) {
+      Set<String> undecidedConditions,
+      Evaluator instanceEvaluator) {
     Map<String, Value> relocatedAttributes = new LinkedHashMap<>(attributes);
     relocatedAttributes.replaceAll((name, value) -> inOwnFiles(value));
     Map<String, Value> lifecycle = new HashMap<>(StateBlocks.lifecycle(block, evaluator));
+    StateBlocks.triggers(block, instanceEvaluator)
+        .ifPresent(it -> lifecycle.put(Resource.TRIGGERS, it));
     versions
         .of(type, block)
         .ifPresent(it -> lifecycle.put("provider_version", Value.of(Span.at(block.at()), it)));
@@ -377,7 +395,14 @@ final class ModuleInstance implements Scope {
     // A published module switches off most of its resources, which is nothing to report.
     if (repetition.instances().isEmpty() && ownCall.isEmpty()) {
       run.disabled()
-          .add(resource(type, addressPrefix + name, block, /* attributes= */ Map.of(), conditions));
+          .add(
+              resource(
+                  type,
+                  addressPrefix + name,
+                  block,
+                  /* attributes= */ Map.of(),
+                  conditions,
+                  evaluator));
     }
   }
 
@@ -472,7 +497,7 @@ final class ModuleInstance implements Scope {
   }
 
   private Children children(Body.Block call, Module called) {
-    CountAndForEach repetition = CountAndForEach.of(call, evaluator);
+    CountAndForEach repetition = repetition(call);
     noteMissingInstances(
         repetition,
         Module.isLocal(call)

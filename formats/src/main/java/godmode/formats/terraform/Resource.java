@@ -37,6 +37,11 @@ public record Resource(
   /** The entry of the lifecycle that counts the instances of a block whose keys are unknown. */
   static final String INSTANCES = "instances";
 
+  /**
+   * The entry of the lifecycle that gives the attribute that triggers a replacement, by address.
+   */
+  public static final String TRIGGERS = "replace_triggered_by";
+
   /** A resource of which only the written arguments are known. */
   public Resource(
       String type,

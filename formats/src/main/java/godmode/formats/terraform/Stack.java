@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param rootModule the folder at which the relative paths in its arguments begin
  * @param disabled resources and module calls without instances; they have no attributes
  * @param state what its files say about existing resources, such as the backend and moved blocks
+ * @param switchedOn the resources of a published module whose users switch on what its defaults
+ *     leave off; empty if there is nothing to switch on
  */
 public record Stack(
     String path,
@@ -20,7 +22,8 @@ public record Stack(
     Environment environment,
     List<Resource> resources,
     List<Resource> disabled,
-    StateHandling state) {
+    StateHandling state,
+    List<Resource> switchedOn) {
   /** Evaluation steps for one stack. */
   public static final long STEPS_MAX = 2_000_000;
 
@@ -36,6 +39,7 @@ public record Stack(
   public Stack {
     resources = List.copyOf(resources);
     disabled = List.copyOf(disabled);
+    switchedOn = List.copyOf(switchedOn);
   }
 
   /** A stack in which nothing is disabled. */
@@ -46,11 +50,16 @@ public record Stack(
   /** A plan or a template. */
   public Stack(
       String path, Environment environment, List<Resource> resources, StateHandling state) {
-    this(path, path, environment, resources, List.of(), state);
+    this(path, path, environment, resources, List.of(), state, List.of());
   }
 
-  Stack with(List<Resource> otherResources) {
-    return new Stack(path, rootModule, environment, otherResources, disabled, state);
+  /** The same stack with other resources. */
+  public Stack with(List<Resource> otherResources) {
+    return new Stack(path, rootModule, environment, otherResources, disabled, state, switchedOn);
+  }
+
+  Stack withSwitchedOn(List<Resource> all) {
+    return new Stack(path, rootModule, environment, resources, disabled, state, all);
   }
 
   /** The source of evidence about it. */

@@ -32,6 +32,9 @@ final class StackEvaluator {
   private final StackEvaluationBudgets unknownStageBudgets =
       new StackEvaluationBudgets(problem -> {});
 
+  private final StackEvaluationBudgets switchedOnBudgets =
+      new StackEvaluationBudgets(problem -> {});
+
   /** The first reference of each root module to something that it does not declare. */
   private final Map<Module, StateHandling.Address> danglingByRoot = new HashMap<>();
 
@@ -131,7 +134,7 @@ final class StackEvaluator {
           installedBudgets.evaluate(
               invocation.root().at, budget -> evaluate(invocation, resolver, workspaces, budget));
       if (withInstalledModules.isPresent()) {
-        return withInstalledModules.map(stack -> withUnknownStage(stack, invocation, resolver));
+        return withInstalledModules.map(stack -> completed(stack, invocation, resolver));
       }
       String message = "the installed modules need too many evaluation steps and were not read";
       files.problems().accept(new ReadProblem(invocation.root().at, message, /* isDetail= */ true));
@@ -140,7 +143,21 @@ final class StackEvaluator {
     return budgets
         .evaluate(
             invocation.root().at, budget -> evaluate(invocation, localResolver, workspaces, budget))
-        .map(stack -> withUnknownStage(stack, invocation, localResolver));
+        .map(stack -> completed(stack, invocation, localResolver));
+  }
+
+  /** Adds what a published module creates for users who switch on what its defaults leave off. */
+  private Stack completed(Stack stack, Invocation invocation, ModuleResolver resolver) {
+    Stack staged = withUnknownStage(stack, invocation, resolver);
+    return PublishedModule.asUsed(invocation, stack)
+        .flatMap(
+            used ->
+                switchedOnBudgets.evaluate(
+                    used.root().at,
+                    budget ->
+                        evaluate(used, resolver, new Workspaces(), budget, /* switchesOn= */ true)))
+        .map(it -> staged.withSwitchedOn(it.resources()))
+        .orElse(staged);
   }
 
   /**
@@ -164,6 +181,15 @@ final class StackEvaluator {
       ModuleResolver resolver,
       Workspaces workspaces,
       EvaluationBudget budget) {
+    return evaluate(invocation, resolver, workspaces, budget, /* switchesOn= */ false);
+  }
+
+  private Stack evaluate(
+      Invocation invocation,
+      ModuleResolver resolver,
+      Workspaces workspaces,
+      EvaluationBudget budget,
+      boolean switchesOn) {
     budget.spend(invocation.inputs().given().size());
     Evaluator constantEvaluator = new Evaluator(Scope.EMPTY, budget, Typing.STRICT);
     ModuleInstance.Run run =
@@ -175,14 +201,17 @@ final class StackEvaluator {
             /* resources= */ new ArrayList<>(),
             /* disabled= */ new ArrayList<>(),
             new StateBlocks(),
-            /* dangling= */ new ArrayList<>());
+            /* dangling= */ new ArrayList<>(),
+            switchesOn);
     ModuleInstance root =
         new ModuleInstance(
             run,
             invocation.root(),
             name -> invocation.inputs().get(name).map(constantEvaluator::evaluate));
     root.evaluateAll();
-    run.dangling().forEach(it -> danglingByRoot.putIfAbsent(invocation.root(), it));
+    if (!switchesOn) {
+      run.dangling().forEach(it -> danglingByRoot.putIfAbsent(invocation.root(), it));
+    }
     Map<String, Value> outputs = areStatesRead ? root.allOutputs() : Map.of();
     return new Stack(
         invocation.folder(),
@@ -190,6 +219,7 @@ final class StackEvaluator {
         invocation.environment(),
         run.resources(),
         run.disabled(),
-        run.state().result(invocation.root(), outputs));
+        run.state().result(invocation.root(), outputs),
+        /* switchedOn= */ List.of());
   }
 }

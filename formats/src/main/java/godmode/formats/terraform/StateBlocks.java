@@ -145,6 +145,22 @@ final class StateBlocks {
     return settings;
   }
 
+  /** The attribute that {@code replace_triggered_by} names of each resource; empty text for all. */
+  static Optional<Value> triggers(Body.Block resource, Evaluator evaluator) {
+    if (!(lifecycleSetting(resource, Resource.TRIGGERS).orElse(null)
+        instanceof Expression.Tuple list)) {
+      return Optional.empty();
+    }
+    Map<String, Value> attributes = new TreeMap<>();
+    for (Expression item : list.items()) {
+      String[] names = address(item).replaceAll("\\[[^]]*+]", "").split("\\.", -1);
+      // The first two names are the type and the name of the resource.
+      Value attribute = Value.of(item.span(), names.length > 2 ? names[2] : "");
+      evaluator.evaluate(item).references().forEach(it -> attributes.put(it, attribute));
+    }
+    return Optional.of(Value.map(list.span(), attributes));
+  }
+
   /** In JSON files, a nested block is read as a map. */
   private static Optional<Expression> lifecycleSetting(Body.Block block, String name) {
     if (block.body().attribute("lifecycle").orElse(null) instanceof Expression.Mapping map) {

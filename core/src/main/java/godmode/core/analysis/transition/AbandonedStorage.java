@@ -64,7 +64,14 @@ final class AbandonedStorage {
             sameStorage.or(() -> replacement).map(Resource::at);
         boolean mayBeFilled =
             replacement.filter(it -> mayBeFilled(it, storage, before.environment())).isPresent();
-        report(storage, fate, isAbandoned, replacement, mayBeFilled, changedLocation, verdicts);
+        report(
+            storage,
+            fate,
+            isAbandoned,
+            replacement,
+            mayBeFilled,
+            changedLocation,
+            verdicts.about(storage));
       }
     }
   }

@@ -5,7 +5,9 @@ import godmode.core.facts.resource.Field;
 import godmode.core.facts.resource.FieldRule;
 import godmode.core.facts.resource.FieldValue;
 import java.math.BigInteger;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +21,15 @@ import java.util.regex.Pattern;
  * @param after the new value, likewise
  * @param rule what the platform does when the field changes, and which changes trigger that
  * @param at its place in the new revision, or that of its owner if it was removed
+ * @param difference how sure it is that the values differ
  */
 record FieldChange(
-    String name, FieldValue before, FieldValue after, FieldRule rule, SourceLocation at) {
+    String name,
+    FieldValue before,
+    FieldValue after,
+    FieldRule rule,
+    SourceLocation at,
+    Difference difference) {
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
   /**
@@ -30,23 +38,30 @@ record FieldChange(
    * @param owner where the resource that has the fields is declared
    */
   static List<FieldChange> between(List<Field> before, List<Field> after, SourceLocation owner) {
-    Map<List<?>, Field> unmatchedOldFields = new LinkedHashMap<>();
-    before.forEach(field -> unmatchedOldFields.put(key(field), field));
+    return between(before, after, owner, Dependencies.none());
+  }
+
+  /** The same for fields that can refer to other resources. */
+  static List<FieldChange> between(
+      List<Field> before, List<Field> after, SourceLocation owner, Dependencies dependencies) {
+    Map<List<?>, Deque<Field>> unmatchedOldFields = new LinkedHashMap<>();
+    before.forEach(
+        field ->
+            unmatchedOldFields
+                .computeIfAbsent(key(field), unused -> new ArrayDeque<>())
+                .add(field));
     List<FieldChange> changes = new ArrayList<>();
     for (Field newField : after) {
-      Field oldField = unmatchedOldFields.remove(key(newField));
+      Field oldField = unmatchedOldFields.getOrDefault(key(newField), new ArrayDeque<>()).poll();
       FieldValue oldValue = oldField == null ? FieldValue.UNSET : oldField.value();
-      changes.add(
-          new FieldChange(
-              newField.name(), oldValue, newField.value(), newField.rule(), newField.at()));
+      changes.add(of(newField, oldValue, dependencies));
     }
-    for (Field oldField : unmatchedOldFields.values()) {
+    for (Field oldField : unmatchedOldFields.values().stream().flatMap(Deque::stream).toList()) {
       // The new revision can list the field with another rule, as when another tool applies the
       // files. The field has not been removed then.
       if (after.stream().noneMatch(newField -> newField.name().equals(oldField.name()))) {
-        changes.add(
-            new FieldChange(
-                oldField.name(), oldField.value(), FieldValue.UNSET, oldField.rule(), owner));
+        Field unset = new Field(oldField.name(), FieldValue.UNSET, oldField.rule(), owner);
+        changes.add(of(unset, oldField.value(), dependencies));
       }
     }
     List<FieldChange> relevant = changes.stream().filter(FieldChange::mayTriggerRule).toList();
@@ -61,6 +76,16 @@ record FieldChange(
                 !isReplaced
                     || (change.isKnown() && change.rule.behavior() == FieldRule.Behavior.REPLACE))
         .toList();
+  }
+
+  private static FieldChange of(Field field, FieldValue oldValue, Dependencies dependencies) {
+    // Nothing happens if the platform changes the field in place.
+    Difference difference =
+        field.rule().behavior() == FieldRule.Behavior.IN_PLACE
+            ? Difference.NONE
+            : dependencies.compare(oldValue, field.value());
+    return new FieldChange(
+        field.name(), oldValue, field.value(), field.rule(), field.at(), difference);
   }
 
   /**
@@ -78,11 +103,9 @@ record FieldChange(
   }
 
   private boolean mayTriggerRule() {
-    // Nothing happens if the platform changes the field in place, if the normalized values are
-    // equal, or if the field is removed and the platform keeps its last value.
-    if (rule.behavior() == FieldRule.Behavior.IN_PLACE
+    // The platform may keep the last value of a field that is removed.
+    if (difference.isNone()
         || !isSetAsTriggerNeeds()
-        || before.compared().equals(after.compared())
         || (rule.isKeptWhenUnset() && after.equals(FieldValue.UNSET))) {
       return false;
     }
@@ -110,7 +133,10 @@ record FieldChange(
       case ADDITION -> !wasSet;
       case MODIFICATION -> wasSet && isSet;
       case REMOVAL -> !isSet;
-      default -> true;
+      // A limit that is described in one revision only has not become shorter.
+      default ->
+          rule.behavior() != FieldRule.Behavior.EXPIRE
+              || (isSet && (wasSet || rule.isKeptWhenUnset()));
     };
   }
 
@@ -130,6 +156,35 @@ record FieldChange(
     return before.isKnown()
         && after.isKnown()
         && !(rule.isKeptWhenUnset() && before.equals(FieldValue.UNSET));
+  }
+
+  /** Whether the rule applies for certain, if only by what the values are made of. */
+  boolean isEstablished() {
+    boolean isAnyChangeEnough =
+        rule.onlyFrom().isEmpty()
+            && (rule.trigger() == FieldRule.Trigger.ANY
+                || rule.trigger() == FieldRule.Trigger.MODIFICATION);
+    return isKnown()
+        || (isAnyChangeEnough && difference.isCertain() && !(before.isKnown() && after.isKnown()));
+  }
+
+  boolean isIncrease() {
+    return isKnown() && compareNumbers(after.compared(), before.compared()) > 0;
+  }
+
+  /** The line that causes the change, which may be in a resource that the field refers to. */
+  SourceLocation origin() {
+    return difference.cause().map(Difference.Cause::at).orElse(at);
+  }
+
+  /**
+   * A clause from the first cause of the change to an effect such as {@code replaces the queue}.
+   */
+  String leadingTo(String effect) {
+    return difference
+        .cause()
+        .map(cause -> cause.clause() + ", which " + effect + " through " + name)
+        .orElseGet(() -> phrase() + " " + effect);
   }
 
   /** Compares the numbers that both texts have, so that {@code 15} equals {@code 15.4}. */

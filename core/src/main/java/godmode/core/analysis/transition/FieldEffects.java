@@ -1,7 +1,7 @@
 package godmode.core.analysis.transition;
 
 import godmode.core.facts.resource.Deletion;
-import godmode.core.facts.resource.FieldRule;
+import godmode.core.facts.resource.FieldRule.Behavior;
 import godmode.core.facts.resource.Resource;
 import godmode.core.facts.upgrade.Effect;
 import java.util.List;
@@ -17,14 +17,35 @@ import java.util.function.BiConsumer;
 record FieldEffects(Verdicts verdicts) {
 
   /** Judges a resource that both revisions have. */
-  void ofResource(Resource before, Resource after) {
+  void ofResource(Resource before, Resource after, Dependencies dependencies) {
     // A store that is only a replica in both revisions has no data of its own to lose.
     if (before.lacksOwnData() && after.lacksOwnData()) {
       return;
     }
-    for (FieldChange change : FieldChange.between(before.fields(), after.fields(), after.at())) {
-      judge(change, after.label(), fateIfReplaced(before, after));
+    List<FieldChange> changes =
+        FieldChange.between(before.fields(), after.fields(), after.at(), dependencies);
+    for (FieldChange change : changes) {
+      // Doubts add nothing to a certain replacement, or to a verdict on the same field.
+      boolean isSuperseded =
+          !isDecisive(change)
+              && changes.stream()
+                  .filter(FieldEffects::isDecisive)
+                  .anyMatch(
+                      it ->
+                          it.name().equals(change.name())
+                              || it.rule().behavior() == Behavior.REPLACE);
+      if (!isSuperseded) {
+        judge(change, after.label(), fateIfReplaced(before, after));
+      }
     }
+  }
+
+  private static boolean isDecisive(FieldChange change) {
+    return switch (change.rule().behavior()) {
+      case REPLACE -> change.isEstablished();
+      case IN_PLACE, PATCH, MAY_REPLACE, UNKNOWN, UNPREDICTABLE -> false;
+      case INTERRUPT, REJECT, START_EMPTY, OVERWRITE, EXPIRE -> change.isKnown();
+    };
   }
 
   /**
@@ -44,11 +65,8 @@ record FieldEffects(Verdicts verdicts) {
   }
 
   private void judge(FieldChange change, String resourceLabel, Deletion.Fate fateIfReplaced) {
-    // A change cannot be judged if its old or new value is unknown. Unpredictable changes, which
-    // can alter anything, are reported by Transitions whether or not their values are known.
-    if (!change.isKnown() && change.rule().behavior() != FieldRule.Behavior.UNPREDICTABLE) {
-      verdicts.cannotJudge(
-          change.name() + " may change, and the files do not show both values", change.at());
+    if (!change.isKnown()) {
+      judgeUnknown(change, resourceLabel, fateIfReplaced);
       return;
     }
     String cause = change.phrase();
@@ -56,9 +74,13 @@ record FieldEffects(Verdicts verdicts) {
     switch (change.rule().behavior()) {
       case IN_PLACE, UNPREDICTABLE -> {}
       case REPLACE -> replace(change, resourceLabel, fateIfReplaced);
-      case MAY_REPLACE ->
-          verdicts.cannotJudge(
-              cause + " replaces " + resourceLabel + " in some cases", change.at());
+      case MAY_REPLACE -> mayReplace(change, resourceLabel);
+      case EXPIRE -> new FieldEffects(verdicts.optIn()).expire(change, resourceLabel);
+      case PATCH -> {
+        if (change.isIncrease()) {
+          verdicts.safe(cause + " is a patch release", change.at());
+        }
+      }
       case UNKNOWN ->
           verdicts.cannotJudge(Sentences.because(cause, change.rule().because()), change.at());
       case REJECT ->
@@ -76,6 +98,47 @@ record FieldEffects(Verdicts verdicts) {
     }
   }
 
+  private void judgeUnknown(
+      FieldChange change, String resourceLabel, Deletion.Fate fateIfReplaced) {
+    Behavior behavior = change.rule().behavior();
+    if (behavior == Behavior.REPLACE && change.isEstablished()) {
+      new FieldEffects(verdicts.optIn()).replace(change, resourceLabel, fateIfReplaced);
+    } else if (behavior == Behavior.REPLACE || behavior == Behavior.MAY_REPLACE) {
+      mayReplace(change, resourceLabel);
+    } else if (behavior == Behavior.EXPIRE) {
+      verdicts.cannotJudge(
+          change.phraseOf(resourceLabel)
+              + " may delete older "
+              + change.rule().because()
+              + "; check that they are no longer needed",
+          change.at());
+      // Transitions reports unpredictable changes, whether or not their values are known.
+    } else if (behavior != Behavior.UNPREDICTABLE && behavior != Behavior.PATCH) {
+      verdicts.cannotJudge(
+          change.name() + " may change, and the files do not show both values", change.at());
+    }
+  }
+
+  private void mayReplace(FieldChange change, String resourceLabel) {
+    verdicts.cannotJudge(
+        change.leadingTo("may replace " + resourceLabel) + "; check the plan or change set",
+        change.origin());
+  }
+
+  private void expire(FieldChange change, String resourceLabel) {
+    verdicts.add(
+        Effect.DESTROYS,
+        /* isCertain= */ true,
+        change.name(),
+        List.of(resourceLabel, change.shownValues()),
+        change.phraseOf(resourceLabel)
+            + " deletes the "
+            + change.rule().because()
+            + " beyond the new limit",
+        change.rule().steps(),
+        List.of(change.at()));
+  }
+
   private void add(Effect effect, FieldChange change, String subject, String statement) {
     verdicts.add(
         effect,
@@ -88,7 +151,7 @@ record FieldEffects(Verdicts verdicts) {
   }
 
   private void replace(FieldChange change, String resourceLabel, Deletion.Fate fate) {
-    String replacementClause = change.phrase() + " replaces " + resourceLabel;
+    String replacementClause = change.leadingTo("replaces " + resourceLabel);
     BiConsumer<Effect, String> report =
         (effect, result) ->
             (fate.isOptIn() ? verdicts.optIn() : verdicts)
@@ -99,7 +162,7 @@ record FieldEffects(Verdicts verdicts) {
                     List.of(resourceLabel, change.shownValues(), fate.because()),
                     Sentences.because(replacementClause + result, fate.because()),
                     change.rule().steps(),
-                    List.of(change.at()),
+                    List.of(change.origin(), change.at()),
                     fate.evidence());
     switch (fate.outcome()) {
       case DELETED -> report.accept(Effect.DESTROYS, " and deletes its data");

@@ -29,7 +29,7 @@ final class PlatformEffects {
         for (Resource resource : installation.resources()) {
           if (edit.kind() == kind && resource.id().equals(edit.resource())) {
             isEditApplicable = true;
-            effects.ofResource(resource, withField(edit.field(), resource));
+            effects.ofResource(resource, withField(edit.field(), resource), Dependencies.none());
           }
         }
       }

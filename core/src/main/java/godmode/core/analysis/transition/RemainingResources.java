@@ -61,7 +61,7 @@ final class RemainingResources {
   private void add(Environment environment, Resource resource) {
     // An entry that is not in use is a marker. One that is in use but not declared is only a
     // reference to an object that something else creates.
-    if (!resource.isInUse()) {
+    if (!resource.isInUse() && resource.presence() != Resource.Presence.DEPENDENCY) {
       markersByScope
           .computeIfAbsent(
               new Scope(environment, resource.id().scope()), unused -> new ArrayList<>())

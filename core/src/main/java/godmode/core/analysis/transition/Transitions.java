@@ -80,6 +80,7 @@ public record Transitions(
     AbandonedStorage abandoned =
         new AbandonedStorage(new RemainingResources(before, after), newlyUnread);
     ServerEffects servers = new ServerEffects(before, after);
+    Dependencies.Index dependencies = new Dependencies.Index(before, after);
     List<Verdicts> all = new ArrayList<>();
     for (Pairing.Pair<Installation> pair : installations.pairs()) {
       Verdicts verdicts = new Verdicts(pair.after());
@@ -87,7 +88,7 @@ public record Transitions(
       if (!isLeftToAllVolumes) {
         abandoned.judge(pair.before(), Optional.of(pair.after()), verdicts);
       }
-      judgeWhatStays(pair.before(), pair.after(), verdicts);
+      judgeWhatStays(pair.before(), pair.after(), dependencies, verdicts);
       if (verdicts.losesData()) {
         after
             .storeOf(pair.after())
@@ -102,7 +103,7 @@ public record Transitions(
         Installation old = pair.before().withFurtherVolumes();
         Installation current = pair.after().withFurtherVolumes();
         abandoned.judge(old, Optional.of(current), verdicts.optIn());
-        judgeWhatStays(old, current, verdicts.optIn());
+        judgeWhatStays(old, current, dependencies, verdicts.optIn());
       }
       new FileOwners(pair.before(), pair.after(), verdicts).judge();
       doubtIfIncomparable(pair.before(), pair.after(), verdicts);
@@ -226,8 +227,8 @@ public record Transitions(
   }
 
   /** Judges the changed fields of the resources that both revisions declare. */
-  private static void judgeWhatStays(Installation before, Installation after, Verdicts verdicts) {
-    FieldEffects fieldEffects = new FieldEffects(verdicts);
+  private static void judgeWhatStays(
+      Installation before, Installation after, Dependencies.Index dependencies, Verdicts verdicts) {
     for (Resource old : before.resources().stream().filter(Resource::isInUse).toList()) {
       Optional<Resource> current = AbandonedStorage.same(old, after);
       // The fields of an object that is only referred to are not in the files.
@@ -236,7 +237,10 @@ public record Transitions(
             .filter(resource -> resource.presence() == Resource.Presence.DECLARED)
             // If the scope is known on one side only, the two may be different objects.
             .filter(resource -> resource.id().hasUnknownScope() == old.id().hasUnknownScope())
-            .ifPresent(resource -> fieldEffects.ofResource(old, resource));
+            .ifPresent(
+                resource ->
+                    new FieldEffects(verdicts.about(old))
+                        .ofResource(old, resource, dependencies.of(before, old, after, resource)));
       }
     }
   }

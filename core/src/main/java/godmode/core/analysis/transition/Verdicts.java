@@ -2,6 +2,7 @@ package godmode.core.analysis.transition;
 
 import godmode.core.assembly.evidence.Installation;
 import godmode.core.facts.fact.SourceLocation;
+import godmode.core.facts.resource.Resource;
 import godmode.core.facts.upgrade.Effect;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,11 @@ record Verdicts(
   /** A view of the same lists, for effects that are {@link Transition#isOptIn}. */
   Verdicts optIn() {
     return new Verdicts(subject, transitions, unjudged, safe, /* isOptIn= */ true);
+  }
+
+  /** The view for the effects on one resource. */
+  Verdicts about(Resource resource) {
+    return resource.isOptIn() ? optIn() : this;
   }
 
   /** The name of the installation in a sentence. */

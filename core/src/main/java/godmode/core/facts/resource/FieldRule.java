@@ -9,7 +9,8 @@ import java.util.List;
  * @param trigger which changes have that behavior
  * @param isKeptWhenUnset whether the platform keeps or chooses a value if none is written. Removing
  *     the field then changes nothing, and adding it cannot be judged.
- * @param because one clause that is added to the message; may be empty
+ * @param because one clause that is added to the message; may be empty. For {@link
+ *     Behavior#EXPIRE}, what expires, in the plural.
  * @param steps the safe way to make the change, as full sentences
  * @param onlyFrom the old values ({@link FieldValue#compared}) from which a change has that
  *     behavior; empty for all
@@ -39,6 +40,10 @@ public record FieldRule(
     START_EMPTY,
     /** The server ignores its data and then overwrites it. */
     OVERWRITE,
+    /** The service deletes the data that is older than the new limit. */
+    EXPIRE,
+    /** The service keeps the data when it moves to a later patch release. */
+    PATCH,
 
     /** The change can alter any fact about the installation, as a change of hidden values can. */
     UNPREDICTABLE

@@ -1,6 +1,7 @@
 package godmode.core.facts.resource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -13,8 +14,10 @@ import java.util.UUID;
  * @param isKnown whether the value is known; if not, {@code compared} only tells whether the
  *     expression has changed
  * @param ends the known start and end of a text that is not known in full
+ * @param formula what it is made of; it decides instead of {@code compared} if a value is unknown
  */
-public record FieldValue(String shown, String compared, boolean isKnown, Ends ends) {
+public record FieldValue(
+    String shown, String compared, boolean isKnown, Ends ends, Optional<Formula> formula) {
   /** How a text starts and ends; empty where that is unknown. Never printed. */
   public record Ends(String start, String end) {
     public static final Ends UNKNOWN = new Ends("", "");
@@ -31,7 +34,11 @@ public record FieldValue(String shown, String compared, boolean isKnown, Ends en
       new FieldValue(/* shown= */ "", /* compared= */ "", /* isKnown= */ true);
 
   public FieldValue(String shown, String compared, boolean isKnown) {
-    this(shown, compared, isKnown, Ends.UNKNOWN);
+    this(shown, compared, isKnown, Ends.UNKNOWN, Optional.empty());
+  }
+
+  public FieldValue madeOf(Formula parts) {
+    return new FieldValue(shown, compared, isKnown, ends, Optional.of(parts));
   }
 
   public static FieldValue of(String text) {
@@ -55,7 +62,8 @@ public record FieldValue(String shown, String compared, boolean isKnown, Ends en
 
   /** An unknown text whose start or end is known. */
   public static FieldValue unknown(String expression, Ends ends) {
-    return new FieldValue(/* shown= */ "", digest(expression), /* isKnown= */ false, ends);
+    return new FieldValue(
+        /* shown= */ "", digest(expression), /* isKnown= */ false, ends, Optional.empty());
   }
 
   private static String digest(String text) {

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param lacksOwnData whether it is a store that is set up to hold no data of its own, as a replica
  *     is. Its fields and its deletion count only if it holds data in the other revision of the
  *     files.
+ * @param isOptIn whether the dangers of changing it block only if the configuration opts in
  * @param at where it is written
  */
 public record Resource(
@@ -37,6 +38,7 @@ public record Resource(
     boolean isPrefilled,
     boolean isTransferable,
     boolean lacksOwnData,
+    boolean isOptIn,
     SourceLocation at) {
 
   /** What the files say about an object. */
@@ -53,6 +55,8 @@ public record Resource(
     SWITCHED_OFF,
     /** They refuse to delete anything that the id {@link ResourceId#includes}. */
     PROTECTED,
+    /** It is described only because the fields of others may refer to it, by its label. */
+    DEPENDENCY,
     /** It exists, and a plan deletes it. */
     BEFORE_PLAN,
     /** A plan creates it in the place of one that it deletes. */
@@ -79,6 +83,7 @@ public record Resource(
         /* isPrefilled= */ false,
         /* isTransferable= */ false,
         /* lacksOwnData= */ false,
+        /* isOptIn= */ false,
         at);
   }
 
@@ -95,6 +100,7 @@ public record Resource(
         isPrefilled,
         isTransferable,
         lacksOwnData,
+        isOptIn,
         at);
   }
 
@@ -111,6 +117,7 @@ public record Resource(
         isPrefilled,
         isTransferable,
         lacksOwnData,
+        isOptIn,
         at);
   }
 
@@ -128,6 +135,7 @@ public record Resource(
         isPrefilled,
         isTransferable,
         lacksOwnData,
+        isOptIn,
         at);
   }
 
@@ -144,6 +152,7 @@ public record Resource(
         isPrefilled,
         isTransferable,
         lacksOwnData,
+        isOptIn,
         at);
   }
 
@@ -160,6 +169,7 @@ public record Resource(
         startsWithData,
         isTransferable,
         lacksOwnData,
+        isOptIn,
         at);
   }
 
@@ -176,6 +186,7 @@ public record Resource(
         isPrefilled,
         /* isTransferable= */ true,
         lacksOwnData,
+        isOptIn,
         at);
   }
 
@@ -192,6 +203,24 @@ public record Resource(
         isPrefilled,
         isTransferable,
         hasNoOwnData,
+        isOptIn,
+        at);
+  }
+
+  public Resource optIn(boolean needsOptIn) {
+    return new Resource(
+        id,
+        label,
+        presence,
+        formerIds,
+        fields,
+        deletion,
+        keepsIdentity,
+        mountPath,
+        isPrefilled,
+        isTransferable,
+        lacksOwnData,
+        needsOptIn,
         at);
   }
 
@@ -209,6 +238,7 @@ public record Resource(
         isPrefilled,
         isTransferable,
         lacksOwnData,
+        isOptIn,
         at);
   }
 

@@ -51,6 +51,17 @@ final class ArgumentValues {
         .orElseGet(() -> FieldValue.hidden(normalized));
   }
 
+  /** The same, with what the value is made of. */
+  static FieldValue traced(String type, String argument, List<Value> values, ResourceGraph graph) {
+    FieldValue value = of(type, argument, values);
+    return values.isEmpty()
+        ? value
+        : Formulas.of(
+                Value.list(values.get(0).span(), values), SECRET.matcher(argument).find(), graph)
+            .map(value::madeOf)
+            .orElse(value);
+  }
+
   /**
    * Returns the known start and end of a value that is not known in full, as in {@code
    * orders-${var.stage}}; they can prove that it changed. Links and ARNs are left out, because

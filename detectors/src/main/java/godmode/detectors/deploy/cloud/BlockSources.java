@@ -8,7 +8,16 @@ import java.util.stream.Stream;
 /** Checks that the blocks about backups and deletion cite their sources. */
 final class BlockSources {
   /** What a block may say without a source, because it reassures nobody. */
-  private static final Set<String> HARMLESS = Set.of("unverified", "takeover", "change", "deleted");
+  private static final Set<String> HARMLESS =
+      Set.of(
+          "unverified",
+          "takeover",
+          "change",
+          "deleted",
+          "may_be_replaced_by",
+          "holds_data",
+          "is_guess",
+          "version");
 
   private BlockSources() {}
 
@@ -29,7 +38,10 @@ final class BlockSources {
           block.type().equals("backup")
               || (HARMLESS.containsAll(parts)
                   && body.blocks().stream()
-                      .allMatch(it -> it.body().attribute("snapshot").isEmpty()));
+                      .allMatch(
+                          it ->
+                              it.body().attribute("snapshot").isEmpty()
+                                  && it.body().attribute("series").isEmpty()));
       if (!isHarmless) {
         throw new IllegalStateException(block.at() + ": an unverified block may only warn");
       }

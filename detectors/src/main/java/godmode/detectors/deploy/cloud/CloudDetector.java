@@ -51,6 +51,16 @@ public final class CloudDetector implements Detector {
               + "|documentdb|docdb|mongo(db)?|dynamodb|sqs|kinesis|pubsub|cosmos(db)?|servicebus)"
               + "(?![a-z])");
 
+  /** Words in the source of a module that suggest a store of files. */
+  private static final Pattern FILE_MODULE =
+      Pattern.compile(
+          "(?i)(?<![a-z])(s3|buckets?|storage(account)?|efs|filestore|bigquery)(?![a-z])");
+
+  /** Words in the source of a module that only serves a store. */
+  private static final Pattern ACCESSORY_MODULE =
+      Pattern.compile(
+          "(?i)(?<![a-z])(alarms?|alerts?|monitor(s|ing)?|iam|policy|proxy|notifications?|group)(?![a-z])");
+
   /** Resource types that are stores, and that the catalog may lack. */
   private static final Pattern STORE_TYPE =
       Pattern.compile(
@@ -178,6 +188,18 @@ public final class CloudDetector implements Detector {
         && !CloudResourcesInManifests.isOwnType(type);
   }
 
+  /** Whether its type, or the source of its unread module, suggests that it holds data. */
+  static boolean mayHoldData(Resource resource) {
+    String type = resource.type();
+    if (isRemoteModule(type)) {
+      return (STORE_MODULE.matcher(type).find() || FILE_MODULE.matcher(type).find())
+          && !ACCESSORY_MODULE.matcher(type).find();
+    }
+    return type.length() < MAX_TYPE_LENGTH
+        && !type.startsWith("data.")
+        && STORE_TYPE.matcher(type).matches();
+  }
+
   /** Whether it is a store or a module, and its type names a database or a broker. */
   static boolean mayBeDatabase(Resource resource) {
     return (isStore(resource) || resource.type().contains("/"))
@@ -241,7 +263,7 @@ public final class CloudDetector implements Detector {
     ReleasedClients.state(graph, connections, stack, repository, catalog, out);
     switch (stack.state().kind()) {
       case CONFIGURATION, TEMPLATE ->
-          new CloudResources(stack, sharedBackends, out).state(graph, names);
+          CloudResources.state(stack, sharedBackends, graph, names, out);
       case PLAN -> PlannedResources.state(stack, graph, names, out);
       case OTHER -> {}
     }

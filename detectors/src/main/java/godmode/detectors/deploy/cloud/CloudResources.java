@@ -9,6 +9,7 @@ import godmode.core.facts.resource.FieldRule;
 import godmode.core.facts.resource.FieldRule.Behavior;
 import godmode.core.facts.resource.FieldRule.Trigger;
 import godmode.core.facts.resource.FieldValue;
+import godmode.core.facts.resource.Formula;
 import godmode.core.facts.resource.Resource;
 import godmode.core.facts.resource.Resource.Presence;
 import godmode.core.facts.resource.ResourceId;
@@ -24,7 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -71,11 +75,19 @@ final class CloudResources {
   private final Set<String> unreadModules = new HashSet<>();
 
   /**
+   * Whether this describes what users of a published module can switch on. That has scopes of its
+   * own, so that it is never taken for what the defaults create.
+   */
+  private final boolean isSwitchedOn;
+
+  /**
    * Prepares the report of one stack.
    *
    * @param sharedBackends the backends whose configured settings do not tell two roots apart
    */
-  CloudResources(Stack stack, Set<String> sharedBackends, EvidenceSink.Scoped out) {
+  private CloudResources(
+      Stack stack, Set<String> sharedBackends, boolean isSwitchedOn, EvidenceSink.Scoped out) {
+    this.isSwitchedOn = isSwitchedOn;
     this.stack = stack;
     this.state = stack.state();
     this.addresses = new StateAddresses(state.moves());
@@ -86,7 +98,10 @@ final class CloudResources {
             .backend()
             .filter(it -> !sharedBackends.contains(it))
             .map(it -> UUID.nameUUIDFromBytes(it.getBytes(StandardCharsets.UTF_8)).toString());
-    this.scopes = Stream.concat(backend.stream(), Stream.of("/" + stack.path())).toList();
+    this.scopes =
+        Stream.concat(backend.stream(), Stream.of("/" + stack.path()))
+            .map(it -> isSwitchedOn ? it + " switched on" : it)
+            .toList();
     state.moves().forEach(it -> moveTargets.add(StateAddresses.withoutKeys(it.to())));
     state.imported().forEach(it -> importedAddresses.add(StateAddresses.withoutKeys(it.text())));
   }
@@ -110,30 +125,127 @@ final class CloudResources {
     return sharedBackends;
   }
 
-  void state(ResourceGraph graph, ComponentNames names) {
+  static void state(
+      Stack stack,
+      Set<String> sharedBackends,
+      ResourceGraph graph,
+      ComponentNames names,
+      EvidenceSink.Scoped out) {
+    CloudResources byDefault =
+        new CloudResources(stack, sharedBackends, /* isSwitchedOn= */ false, out);
+    ResourceId root = byDefault.stateRoot();
+    List<String> holders = byDefault.stateResources(graph, names::of, it -> true, root);
+    byDefault.stateRanges();
+    if (stack.state().kind() == StateHandling.Kind.CONFIGURATION) {
+      new CloudResources(stack, sharedBackends, /* isSwitchedOn= */ true, out)
+          .stateSwitchedOn(graph, holders, root);
+    }
+  }
+
+  /** Reports the holders that only exist if somebody switches them on. */
+  private void stateSwitchedOn(
+      ResourceGraph byDefault, List<String> holdersByDefault, ResourceId root) {
+    Set<String> blocks = new TreeSet<>();
+    holdersByDefault.forEach(it -> blocks.add(StateAddresses.withoutKeys(it)));
+    // A holder that the defaults now create has not been removed.
+    blocks.forEach(it -> reportRange(Presence.RELEASED, ANY_TYPE, it, state.at()));
+    state
+        .forgotten()
+        .forEach(
+            it ->
+                reportRange(
+                    Presence.RELEASED, ANY_TYPE, StateAddresses.withoutKeys(it.text()), it.at()));
+    if (stack.switchedOn().isEmpty()) {
+      stack
+          .disabled()
+          .forEach(it -> reportRange(Presence.RELEASED, ANY_TYPE, it.address(), it.at()));
+    } else {
+      stateResources(
+          new ResourceGraph(stack.with(stack.switchedOn()), byDefault.catalog),
+          it -> it.resource.address() + " (if switched on)",
+          address -> !blocks.contains(StateAddresses.withoutKeys(address)),
+          root);
+    }
+  }
+
+  private ResourceId stateRoot() {
     // The stack itself has one id for each scope. The first is current, and the others are
     // alternatives.
     List<ResourceId> rootIds = scopes.stream().map(it -> new ResourceId("stack", it, "")).toList();
     stateOfStack(
         Resource.of(rootIds.get(0), stack.path(), Presence.DECLARED, state.at())
             .formerly(rootIds.subList(1, rootIds.size())));
+    return rootIds.get(0);
+  }
+
+  /** Reports the wanted holders with what they depend on, and returns their addresses. */
+  private List<String> stateResources(
+      ResourceGraph graph,
+      Function<ManagedResource, String> components,
+      Predicate<String> isWanted,
+      ResourceId root) {
+    ReferencedResources referenced = new ReferencedResources(graph);
+    List<String> holders = new ArrayList<>();
     for (ManagedResource managed : graph.all()) {
-      Optional<DataHolder> holder = DataHolder.of(managed, graph.budget);
-      holder
-          // A module may switch its store off. If that is unknown, the store is assumed to exist.
-          .filter(it -> it.isCreated().orElse(true))
-          .ifPresent(it -> stateHolder(it, names.of(managed), rootIds.get(0)));
+      DataHolder holder = DataHolder.describing(managed, graph.budget);
+      boolean isJudged =
+          holder.isHolder || holder.isOptIn() || !holder.description.blocks("retention").isEmpty();
+      // A module may switch its store off. If that is unknown, the store is assumed to exist.
+      if (isJudged
+          && holder.isCreated().orElse(true)
+          && isWanted.test(managed.resource.address())) {
+        referenced.follow(
+            stateHolder(new DataHolderFields(holder, graph), components.apply(managed), root));
+        holders.add(managed.resource.address());
+      }
       // The contents of an unread module or of a nested stack are unknown.
       if (isModule(managed.resource) || managed.resource.type().endsWith("::Stack")) {
         unreadModules.add(managed.resource.address());
         // The catalog tells which type of store a published module hides; any other may hide any
         // type.
-        String hiddenType =
-            holder.filter(DataHolder::isCataloguedModule).map(it -> it.type).orElse("");
+        String hiddenType = holder.isCataloguedModule() ? holder.type : "";
         reportRange(
             Presence.UNREADABLE, hiddenType, managed.resource.address(), managed.resource.at());
       }
     }
+    if (!holders.isEmpty()) {
+      graph.all().forEach(it -> stateDependency(it.resource, referenced));
+    }
+    return holders;
+  }
+
+  /**
+   * Every resource is reported, because one that a field refers to for the first time may be new.
+   */
+  private void stateDependency(
+      godmode.formats.terraform.Resource declared, ReferencedResources referenced) {
+    String address = declared.address();
+    boolean hasUnknownKeys = !declared.isCertain() && state.kind() != StateHandling.Kind.TEMPLATE;
+    List<String> names = new ArrayList<>(stateNames(address));
+    List<String> allInstances =
+        names.stream().map(it -> StateAddresses.withoutKeys(it) + "[*]").toList();
+    names.addAll(hasUnknownKeys ? 0 : names.size(), allInstances);
+
+    List<ResourceId> ids =
+        names.stream()
+            .distinct()
+            .map(it -> new ResourceId("dependency", scopes.get(0), it))
+            .toList();
+    if (!ids.isEmpty() && !declared.type().startsWith("data.")) {
+      stateOfStack(
+          Resource.of(ids.get(0), address, Presence.DEPENDENCY, declared.at())
+              .formerly(ids.subList(1, ids.size()))
+              .with(referenced.fieldsOf(address))
+              // An unread module can give the same outputs under another address.
+              .prefilled(isImported(address) || unreadModules.contains(address)));
+    }
+  }
+
+  private boolean isImported(String address) {
+    return importedAddresses.contains(StateAddresses.withoutKeys(address));
+  }
+
+  private void stateRanges() {
     // These blocks have a count of zero or an empty for_each, and their prevent_destroy still
     // applies.
     for (var disabled : stack.disabled()) {
@@ -180,7 +292,9 @@ final class CloudResources {
         .forEach(it -> reportRange(Presence.UNREADABLE, MODULE, it, at));
   }
 
-  private void stateHolder(DataHolder holder, String component, ResourceId root) {
+  /** Returns its fields. */
+  private List<Field> stateHolder(DataHolderFields fields, String component, ResourceId root) {
+    DataHolder holder = fields.holder();
     var declared = holder.resource;
     String address = declared.address();
     List<ResourceId> ids = new ArrayList<>();
@@ -203,14 +317,21 @@ final class CloudResources {
     Resource resource =
         Resource.of(ids.get(0), label(holder), Presence.DECLARED, declared.at())
             .formerly(ids.stream().distinct().skip(1).toList())
-            .prefilled(importedAddresses.contains(StateAddresses.withoutKeys(address)))
-            .transferable();
+            .prefilled(isImported(address))
+            .transferable()
+            .optIn(isSwitchedOn || !holder.isHolder);
     // A holder that is no component, such as a disk, is its own owner.
     String owner = component.isEmpty() ? address : component;
-    DataHolderFields fields = new DataHolderFields(holder);
+    if (!holder.isHolder && !holder.isOptIn()) {
+      out.stated(
+          new Claim.ResourceSeen(
+              owner, resource.with(new RetentionFields(holder, fields.graph()).all())),
+          declared.at());
+      return List.of();
+    }
     boolean holdsData = holder.holdsData();
     // The edits are the changes that recommended fixes would make, which can put only data at risk.
-    if (holdsData) {
+    if (holdsData && !isSwitchedOn) {
       fields
           .possibleEdits(resource.id())
           .forEach(edit -> out.stated(new Claim.EditPossible(owner, edit), declared.at()));
@@ -227,6 +348,7 @@ final class CloudResources {
       // SAM turns some types into others, so a logical id with another type may be the same.
       reportRange(Presence.UNREADABLE, ANY_TYPE, address, declared.at());
     }
+    return resource.fields();
   }
 
   /**
@@ -234,24 +356,30 @@ final class CloudResources {
    * the resource. Switching between them gives the instances other keys, even unknown ones.
    */
   private Optional<Field> repetition(godmode.formats.terraform.Resource declared) {
-    String because =
-        "its instances get other addresses, and without moved blocks, those that exist are deleted";
     FieldRule rule =
         new FieldRule(
-            Behavior.UNKNOWN,
+            Behavior.REPLACE,
             Trigger.MODIFICATION,
             /* isKeptWhenUnset= */ false,
-            because,
-            /* steps= */ List.of());
+            /* because= */ "",
+            List.of(
+                "Add a moved block from the address of each instance to its new one.",
+                "Check that the plan deletes nothing before you apply it."));
     return Optional.ofNullable(declared.lifecycle().get("repetition"))
         .filter(it -> !moveTargets.contains(StateAddresses.withoutKeys(declared.address())))
         .map(
             metaArgument ->
                 new Field(
                     "the meta-argument",
-                    FieldValue.of(metaArgument.partialText()),
+                    keys(metaArgument.partialText()),
                     rule,
                     metaArgument.span().start()));
+  }
+
+  /** The keys themselves are unknown, but numbers never equal texts. */
+  private static FieldValue keys(String metaArgument) {
+    return new FieldValue(metaArgument, metaArgument, /* isKnown= */ false)
+        .madeOf(Formula.text(metaArgument));
   }
 
   private String label(DataHolder holder) {

@@ -12,8 +12,11 @@ import godmode.formats.terraform.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,20 @@ import org.jspecify.annotations.Nullable;
 final class DataHolder {
   /** The description of each store that has none of its own. */
   private static final String OTHER_STORE = "other store";
+
+  /** The description of a resource or module whose name suggests a store. */
+  private static final String POSSIBLE_STORE = "possible store";
+
+  /** What is assumed where no table says which arguments replace a resource. */
+  private static final String UNDESCRIBED = "undescribed";
+
+  /**
+   * Matches the separator before a word in snake case as group 1, and its first letter as group 2.
+   */
+  private static final Pattern WORD_START = Pattern.compile("(^|[_.])(\\w)");
+
+  /** Whether it is a store, or a {@code holder} block describes it. */
+  final boolean isHolder;
 
   /** The resource or module call in the files. */
   final Resource resource;
@@ -50,7 +67,9 @@ final class DataHolder {
       String type,
       Body description,
       Optional<Body> module,
-      EvaluationBudget budget) {
+      EvaluationBudget budget,
+      boolean isHolder) {
+    this.isHolder = isHolder;
     this.resource = resource;
     this.type = type;
     this.description = description;
@@ -70,6 +89,11 @@ final class DataHolder {
 
   /** Empty if the resource is neither described as a holder nor a store. */
   static Optional<DataHolder> of(ManagedResource managed, EvaluationBudget budget) {
+    return Optional.of(describing(managed, budget)).filter(it -> it.isHolder);
+  }
+
+  /** What the catalog says about any resource, which need not hold data. */
+  static DataHolder describing(ManagedResource managed, EvaluationBudget budget) {
     DataHolderCatalog catalog = DataHolderCatalog.shipped();
     Resource resource = managed.resource;
     Optional<Body> module = catalog.module(resource.type());
@@ -79,14 +103,72 @@ final class DataHolder {
             .flatMap(it -> it.attribute("of"))
             .map(it -> new Evaluator(Scope.EMPTY, budget).evaluate(it).partialText())
             .orElse(resource.type());
-    return catalog
-        .holder(type)
-        .or(
-            () ->
-                catalog
-                    .holder(OTHER_STORE)
-                    .filter(it -> managed.is(ManagedServiceCatalog.Role.STORE)))
-        .map(description -> new DataHolder(resource, type, description, module, budget));
+    List<String> types = new ArrayList<>(List.of(type));
+    if (!catalog.isHolder(type) && managed.is(ManagedServiceCatalog.Role.STORE)) {
+      types.add(OTHER_STORE);
+    } else if (!catalog.isHolder(type) && CloudDetector.mayHoldData(resource)) {
+      types.add(POSSIBLE_STORE);
+    }
+    Body own = catalog.description(List.of(type));
+    boolean hasTable =
+        !catalog.replacements(type).isEmpty() || own.attribute("replaced_by").isPresent();
+    if (!hasTable || module.isPresent()) {
+      types.add(UNDESCRIBED);
+    }
+    return new DataHolder(
+        resource,
+        type,
+        catalog.description(types),
+        module,
+        budget,
+        types.stream().anyMatch(catalog::isHolder));
+  }
+
+  /** The same description for one nested block, whose arguments the catalog then names directly. */
+  DataHolder within(Value block) {
+    Resource part =
+        new Resource(type, resource.address(), block.span().start(), block.entries(), Set.of());
+    return new DataHolder(part, type, description, Optional.empty(), budget, isHolder);
+  }
+
+  /** Whether its deletion is judged, although earlier releases did not know that it holds data. */
+  boolean isOptIn() {
+    return !isHolder && read(description, "holds_data").flag().orElse(false);
+  }
+
+  /** The argument whose value an attribute has once the resource exists. */
+  Optional<String> argumentBehind(String attribute) {
+    return Optional.ofNullable(read(description, "same_as").entries().get(attribute))
+        .map(Value::partialText)
+        .filter(it -> module.isEmpty() && !ignores(it));
+  }
+
+  /** A block that serves both tools names an argument as Terraform does. */
+  String spelled(String name) {
+    return isInTemplate()
+        ? WORD_START
+            .matcher(name)
+            .replaceAll(letter -> letter.group(1) + letter.group(2).toUpperCase(Locale.ROOT))
+            .replace("_", "")
+        : name;
+  }
+
+  /** Whether {@code ignore_changes} keeps changes of an argument from being applied. */
+  boolean ignores(String argument) {
+    return resource.lifecycle().getOrDefault("ignore_changes", nothing()).items().stream()
+        // Removes indexes such as [0] or .0, which the catalog's paths do not have.
+        .map(path -> path.partialText().replaceAll("\\[[^]]*+]|\\.\\d++", ""))
+        // The list ignores everything, the argument itself, or a block that contains it.
+        .anyMatch(path -> path.matches("all|\\*") || (argument + ".").startsWith(path + "."));
+  }
+
+  /** The safe way to make a change that replaces the resource. */
+  List<String> replacementSteps() {
+    return List.of(
+        "Leave this resource as it is, and add a second one with the new settings.",
+        // "takeover" is the step that brings the data into the second resource.
+        read(description, "takeover").text().orElse("Copy the data into the second resource."),
+        "Switch the clients to the second resource, and remove the first one in a later change.");
   }
 
   boolean isCataloguedModule() {
@@ -173,7 +255,11 @@ final class DataHolder {
       return;
     } else if (pathIndex == path.length || !value.isKnown()) {
       // An unknown block may hold the argument, so it stands in for the value.
-      values.add(value);
+      Value standIn = value;
+      for (int i = pathIndex; i < path.length; i++) {
+        standIn = standIn.get(path[i], value.span());
+      }
+      values.add(standIn);
     } else if (value.isList()) {
       value.items().forEach(block -> collect(block, path, pathIndex, values));
     } else {

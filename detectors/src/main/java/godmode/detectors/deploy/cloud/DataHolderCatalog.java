@@ -4,10 +4,12 @@ import godmode.core.facts.catalog.CatalogSource;
 import godmode.formats.hcl.Body;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 
 /**
  * The descriptions in {@code catalog/data-holders} and the tables in {@code catalog/replacements};
@@ -41,6 +43,9 @@ final class DataHolderCatalog {
   /** The blocks that describe what a deletion or change does to the data, by resource type. */
   private final Map<String, List<Body.Block>> blocksByType = new HashMap<>();
 
+  /** The types that a {@code holder} block names, as opposed to only {@code resource} blocks. */
+  private final Set<String> holderTypes = new HashSet<>();
+
   /** The descriptions of published modules that create a store, by the module's source. */
   private final Map<String, Body> modulesBySource = new HashMap<>();
 
@@ -61,6 +66,9 @@ final class DataHolderCatalog {
         } else {
           blocksByType.computeIfAbsent(type, unused -> new ArrayList<>()).add(block);
         }
+        if (block.type().equals("holder")) {
+          holderTypes.add(type);
+        }
       }
     }
   }
@@ -78,14 +86,20 @@ final class DataHolderCatalog {
     }
   }
 
-  /** All blocks about a resource type as one; empty if it is not known to hold data. */
-  Optional<Body> holder(String type) {
-    return Optional.ofNullable(blocksByType.get(type))
-        .map(
-            blocks ->
-                new Body(
-                    blocks.stream().flatMap(it -> it.body().attributes().stream()).toList(),
-                    blocks.stream().flatMap(it -> it.body().blocks().stream()).toList()));
+  boolean isHolder(String type) {
+    return holderTypes.contains(type);
+  }
+
+  /** All blocks about these types as one. */
+  Body description(List<String> types) {
+    List<Body> bodies =
+        types.stream()
+            .flatMap(it -> blocksByType.getOrDefault(it, List.of()).stream())
+            .map(Body.Block::body)
+            .toList();
+    return new Body(
+        bodies.stream().flatMap(it -> it.attributes().stream()).toList(),
+        bodies.stream().flatMap(it -> it.blocks().stream()).toList());
   }
 
   Optional<Body> module(String source) {

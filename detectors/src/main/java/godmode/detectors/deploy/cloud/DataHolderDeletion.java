@@ -123,6 +123,9 @@ record DataHolderDeletion(DataHolder holder) {
 
   /** The first outcome in the description whose condition holds. */
   private Fate byService() {
+    if (holder.read(holder.description, "is_guess").flag().orElse(false)) {
+      return fate(Outcome.UNKNOWN, "its name suggests that it holds data", /* isCertain= */ false);
+    }
     boolean isCertain = true;
     for (Body.Block block : holder.description.blocks()) {
       if (OUTCOME_BLOCKS.contains(block.type()) && !predates(block.body())) {

@@ -7,16 +7,19 @@ import godmode.core.facts.resource.FieldRule;
 import godmode.core.facts.resource.FieldRule.Behavior;
 import godmode.core.facts.resource.FieldRule.Trigger;
 import godmode.core.facts.resource.FieldValue;
+import godmode.core.facts.resource.Formula;
 import godmode.core.facts.resource.PossibleEdit;
 import godmode.core.facts.resource.ResourceId;
 import godmode.detectors.deploy.cloud.DataHolderCatalog.Replacement;
 import godmode.formats.hcl.Body;
 import godmode.formats.hcl.Value;
+import godmode.formats.terraform.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -28,15 +31,54 @@ import java.util.stream.Stream;
  *
  * @param holder a resource that can hold data, or the call of a published module (a "catalogued"
  *     one) that creates it
+ * @param graph the resources that its arguments can refer to
  */
-record DataHolderFields(DataHolder holder) {
-
-  /**
-   * Matches the first letter of each word in snake case as group 1, with the underscore before it.
-   */
-  private static final Pattern WORD_START = Pattern.compile("(?:^|_)(\\w)");
+record DataHolderFields(DataHolder holder, ResourceGraph graph) {
 
   List<Field> all() {
+    List<Field> fields = ofArguments();
+    if (holder.isCataloguedModule()) {
+      fields.add(moduleVersion());
+    }
+    VersionFields versions = new VersionFields(holder);
+    fields.addAll(versions.ofEngine());
+    if (CloudDetector.isRemoteModule(holder.resource.type())) {
+      fields.addAll(versions.ofModule(/* countsMinor= */ true));
+    }
+    fields.addAll(new RetentionFields(holder, graph).all());
+    return fields;
+  }
+
+  /** The fields that decide whether the resource is replaced, for those that refer to it. */
+  List<Field> asDependency() {
+    List<Field> fields = ofArguments();
+    if (CloudDetector.isRemoteModule(holder.resource.type())) {
+      fields.addAll(new VersionFields(holder).ofModule(/* countsMinor= */ false));
+    }
+    return fields;
+  }
+
+  /** All written arguments, for a resource whose update replaces another. */
+  List<Field> watched() {
+    FieldRule rule = FieldRule.of(Behavior.UNKNOWN, "", List.of());
+    return new TreeSet<>(holder.resource.attributes().keySet())
+        .stream()
+            .map(
+                it ->
+                    field(
+                        Formula.WATCHED + it,
+                        it,
+                        value(it, holder.written(it)),
+                        rule,
+                        holder.written(it)))
+            .toList();
+  }
+
+  private FieldValue value(String argument, List<Value> written) {
+    return ArgumentValues.traced(holder.type, argument, written, graph);
+  }
+
+  private List<Field> ofArguments() {
     List<Field> fields = new ArrayList<>();
     // The catalog corrects the table here: these arguments are changed in place although it lists
     // them.
@@ -55,31 +97,74 @@ record DataHolderFields(DataHolder holder) {
       holder
           .writtenName(argument)
           .ifPresent(
-              name ->
-                  fields.add(
-                      describedField(
-                          holder.isInTemplate() ? inPascalCase(name) : name,
-                          argument,
-                          rule.body())));
+              name -> fields.add(describedField(holder.spelled(name), argument, rule.body())));
     }
     for (Body.Block rule : holder.description.blocks("replaced_before")) {
       holder
           .writtenName(rule.label(0))
           .ifPresent(name -> fields.add(formerlyReplacingField(name, rule)));
     }
-    if (holder.isCataloguedModule()) {
-      fields.add(moduleVersion());
+    for (Value argument : holder.read(holder.description, "replaced_by").items()) {
+      Replacement row = new Replacement(argument.partialText(), "any", /* unset= */ "");
+      fields.add(replacingField(row.argument(), row, holder.written(row.argument())));
     }
+    fields.addAll(naming(fields));
+    triggers().ifPresent(fields::add);
     return fields;
   }
 
-  /** The safe way to make a change that replaces the resource. */
-  List<String> replacementSteps() {
-    return List.of(
-        "Leave this resource as it is, and add a second one with the new settings.",
-        // "takeover" is the step that brings the data into the second resource.
-        holder.text(holder.description, "takeover"),
-        "Switch the clients to the second resource, and remove the first one in a later change.");
+  /** The arguments that no table settles, and whose names suggest that they replace a resource. */
+  private List<Field> naming(List<Field> settled) {
+    String pattern = holder.text(holder.description, "may_be_replaced_by");
+    FieldRule rule = FieldRule.of(Behavior.MAY_REPLACE, "", List.of());
+    List<Field> fields = new ArrayList<>();
+    new TreeMap<>(holder.resource.attributes())
+        .forEach(
+            (argument, written) -> {
+              String name = holder.spelled(argument);
+              if (!pattern.isEmpty()
+                  && argument.matches(pattern)
+                  && !written.isNull()
+                  && settled.stream().noneMatch(it -> it.name().equals(name))) {
+                fields.add(
+                    field(
+                        name, argument, value(argument, List.of(written)), rule, List.of(written)));
+              }
+            });
+    return fields;
+  }
+
+  private Optional<Field> triggers() {
+    return Optional.ofNullable(holder.resource.lifecycle().get(Resource.TRIGGERS))
+        .filter(it -> !it.entries().isEmpty())
+        .map(
+            written -> {
+              List<Formula> triggers = new ArrayList<>();
+              written
+                  .entries()
+                  .forEach(
+                      (address, attribute) ->
+                          triggers.add(trigger(address, attribute.partialText())));
+              FieldValue value =
+                  FieldValue.unknown("").madeOf(Formula.of(Formula.Kind.SET, "", triggers));
+              FieldRule rule =
+                  new FieldRule(
+                      Behavior.REPLACE,
+                      Trigger.ANY,
+                      /* isKeptWhenUnset= */ true,
+                      /* because= */ "",
+                      holder.replacementSteps());
+              return new Field(Resource.TRIGGERS, value, rule, written.span().start());
+            });
+  }
+
+  private Formula trigger(String address, String attribute) {
+    String argument =
+        graph
+            .at(address)
+            .flatMap(it -> DataHolder.describing(it, graph.budget).argumentBehind(attribute))
+            .orElse(attribute);
+    return new Formula(Formula.Kind.TRIGGER, address, argument, List.of());
   }
 
   /** The {@code edit} blocks of the catalog: how advice is followed for this resource. */
@@ -111,7 +196,7 @@ record DataHolderFields(DataHolder holder) {
       if (row.argument().equals(argument)) {
         return holder
             .writtenName(argument)
-            .filter(it -> !isIgnored(argument))
+            .filter(it -> !holder.ignores(argument))
             .map(name -> replacingField(name, row, written));
       }
     }
@@ -125,7 +210,7 @@ record DataHolderFields(DataHolder holder) {
    * explains.
    */
   private Field replacingField(String name, Replacement row, List<Value> written) {
-    FieldValue value = ArgumentValues.of(holder.type, row.argument(), written);
+    FieldValue value = value(row.argument(), written);
     // "kept" means that the service chooses a value for an unwritten argument, and keeps it.
     boolean keepsValueIfUnset = row.unset().equals("kept");
     // "some" means that the files do not show which changes replace the resource.
@@ -145,7 +230,7 @@ record DataHolderFields(DataHolder holder) {
               .filter(it -> !it.isNull())
               .or(() -> serviceDefault)
               .or(() -> providerDefault(row));
-      value = ArgumentValues.of(holder.type, row.argument(), defaultValue.stream().toList());
+      value = value(row.argument(), defaultValue.stream().toList());
       // Terraform leaves the service's value alone if the argument is not written.
       if (keepsValueIfUnset && !holder.isInTemplate()) {
         behavior = Behavior.IN_PLACE;
@@ -175,7 +260,8 @@ record DataHolderFields(DataHolder holder) {
       value = FieldValue.of(value.shown(), "set");
     }
     FieldRule rule =
-        new FieldRule(behavior, trigger, keepsValueIfUnset, /* because= */ "", replacementSteps());
+        new FieldRule(
+            behavior, trigger, keepsValueIfUnset, /* because= */ "", holder.replacementSteps());
     // The row lists the replacing changes as pairs old>new, which only a known value can match.
     if (row.changes().contains(">") && value.isKnown()) {
       rule = onlyFromListedValues(rule, row, value);
@@ -239,14 +325,14 @@ record DataHolderFields(DataHolder holder) {
             Trigger.MODIFICATION,
             /* isKeptWhenUnset= */ true,
             /* because= */ "",
-            replacementSteps());
-    return field(name, argument, ArgumentValues.of(holder.type, argument, written), rule, written);
+            holder.replacementSteps());
+    return field(name, argument, value(argument, written), rule, written);
   }
 
   /** A {@code change} block of the catalog. */
   private Field describedField(String name, String argument, Body block) {
     List<Value> written = holder.written(argument);
-    FieldValue value = ArgumentValues.of(holder.type, argument, written);
+    FieldValue value = value(argument, written);
     // The block may restrict the comparison to a part of the value.
     Value comparedPart = holder.read(block, "compares");
     if (!written.isEmpty() && value.isKnown() && !comparedPart.isNull()) {
@@ -267,13 +353,8 @@ record DataHolderFields(DataHolder holder) {
             Trigger.valueOf(enumConstantName(block, "on")),
             /* isKeptWhenUnset= */ !staysEmpty(argument),
             holder.text(block, "because"),
-            steps.isEmpty() ? replacementSteps() : steps);
+            steps.isEmpty() ? holder.replacementSteps() : steps);
     return field(name, argument, value, rule, written);
-  }
-
-  /** A block that serves both tools names the argument as Terraform does. */
-  private static String inPascalCase(String name) {
-    return WORD_START.matcher(name).replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
   }
 
   private String enumConstantName(Body block, String attribute) {
@@ -285,22 +366,13 @@ record DataHolderFields(DataHolder holder) {
       String name, String argument, FieldValue value, FieldRule rule, List<Value> written) {
     SourceLocation location =
         written.isEmpty() ? holder.resource.at() : written.get(0).span().start();
-    return isIgnored(argument)
+    return holder.ignores(argument)
         ? new Field(
             name,
             new FieldValue(/* shown= */ "", value.compared(), /* isKnown= */ false),
             rule.withBehavior(Behavior.IN_PLACE),
             location)
         : new Field(name, value, rule, location);
-  }
-
-  private boolean isIgnored(String argument) {
-    Value ignored = holder.resource.lifecycle().getOrDefault("ignore_changes", holder.nothing());
-    return ignored.items().stream()
-        // Removes indexes such as [0] or .0, which the catalog's paths do not have.
-        .map(path -> path.partialText().replaceAll("\\[[^]]*+]|\\.\\d++", ""))
-        // The list ignores everything, the argument itself, or a block that contains it.
-        .anyMatch(path -> path.matches("all|\\*") || (argument + ".").startsWith(path + "."));
   }
 
   private Field moduleVersion() {

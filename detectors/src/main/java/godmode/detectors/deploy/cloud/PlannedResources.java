@@ -68,7 +68,7 @@ final class PlannedResources {
     String address = deleted.resource.address();
     ResourceId id = new ResourceId(deleted.type, plan.path(), address);
     Deletion deletion = new DataHolderDeletion(deleted).of(/* applier= */ Optional.empty());
-    List<String> steps = new DataHolderFields(deleted).replacementSteps();
+    List<String> steps = deleted.replacementSteps();
     FieldRule rule = FieldRule.of(FieldRule.Behavior.REPLACE, /* because= */ "", steps);
     List<Field> oldFields = new ArrayList<>();
     List<Field> newFields = new ArrayList<>();

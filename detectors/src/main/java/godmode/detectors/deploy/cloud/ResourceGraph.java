@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The resources of one Terraform stack, and the references between them. A carrier is a resource
@@ -126,6 +127,18 @@ final class ResourceGraph {
       instances.addAll(Collections.nCopies(count.get(), child.handle()));
     }
     return Value.list(at, instances);
+  }
+
+  /**
+   * The resources of a type whose argument refers to a resource, or equals its argument of that
+   * name.
+   */
+  List<ManagedResource> naming(Resource target, String type, String argument) {
+    return Stream.concat(
+            Stream.of(target.address()),
+            Stream.ofNullable(target.attributes().get(argument)).flatMap(it -> it.text().stream()))
+        .flatMap(key -> withArgument(type, argument, this::targets, key).stream())
+        .toList();
   }
 
   /**

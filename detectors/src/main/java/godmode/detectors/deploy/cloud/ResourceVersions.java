@@ -22,16 +22,19 @@ final class ResourceVersions {
   }
 
   static Value moduleSince(Resource call, String version, Span at) {
+    return since(ofModule(call), version, "module", at);
+  }
+
+  /** The constraint on the version of a module, or the Git reference in its source. */
+  static Optional<String> ofModule(Resource call) {
     Optional<String> tag =
         Optional.ofNullable(call.attributes().get("source"))
             .map(Value::partialText)
             .filter(it -> it.contains("ref="))
             .map(it -> it.replaceAll(".*ref=(tags/)?|&.*", ""));
-    return since(
-        Optional.ofNullable(call.attributes().get("version")).map(Value::partialText).or(() -> tag),
-        version,
-        "module",
-        at);
+    return Optional.ofNullable(call.attributes().get("version"))
+        .map(Value::partialText)
+        .or(() -> tag);
   }
 
   private static Value since(Optional<String> constraint, String version, String what, Span at) {
