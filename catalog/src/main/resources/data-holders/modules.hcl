@@ -6,7 +6,7 @@ module "terraform-aws-modules/rds/aws" "terraform-aws-modules/rds/aws//modules/d
   of   = "aws_db_instance"
   when = or(create_db_instance, or(create, true))
   inputs = [
-    "allocated_storage", "allow_major_version_upgrade", "availability_zone", "character_set_name", "db_name", "deletion_protection",
+    "allocated_storage", "allow_major_version_upgrade", "availability_zone", "backup_retention_period", "character_set_name", "db_name", "deletion_protection",
     "engine", "engine_version", "kms_key_id", "max_allocated_storage", "region", "replicate_source_db", "skip_final_snapshot",
     "snapshot_identifier", "storage_encrypted", "timezone", "username",
   ]
@@ -77,7 +77,7 @@ module "terraform-aws-modules/sqs/aws" {
   source = "repo:terraform-aws-modules/terraform-aws-sqs@cc15171d03a9:main.tf"
   of     = "aws_sqs_queue"
   when   = or(create, true)
-  inputs = ["fifo_queue", "name", "region"]
+  inputs = ["fifo_queue", "message_retention_seconds", "name", "region"]
   defaults {
     fifo_queue = null
   }

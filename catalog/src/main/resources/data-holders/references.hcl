@@ -23,6 +23,12 @@ resource "possible store" {
   version "db_engine_version" {}
 }
 
+resource "aws_backup_vault" "aws_cognito_user_pool" "aws_timestreamwrite_table" "google_bigtable_table" "hcloud_volume" "kafka_topic" "linode_volume" "mysql_database" "openstack_blockstorage_volume_v3" "postgresql_database" {
+  unverified = true
+  holds_data = true
+  is_guess   = true
+}
+
 resource "aws_db_subnet_group" "aws_docdb_subnet_group" "aws_elasticache_subnet_group" "aws_memorydb_subnet_group" "aws_neptune_subnet_group" "aws_redshift_subnet_group" {
   source  = "repo:hashicorp/terraform-provider-aws@005dc20f0e90:website/docs/r/db_subnet_group.html.markdown"
   same_as = { id = "name" }

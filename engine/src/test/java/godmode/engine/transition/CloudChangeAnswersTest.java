@@ -110,6 +110,11 @@ class CloudChangeAnswersTest {
             "not judged: changing name from a to b may replace the store of module.db" + CHECK);
     assertThat(change(root, old, old.replace("1.2.3", "1.2.4").replace("size = 1", "size = 2")))
         .isEmpty();
+    assertThat(
+            revisions.describe(
+                Map.of("examples/main.tf", root.formatted(old)),
+                Map.of("examples/main.tf", root.formatted("version = \"2.0.0\""))))
+        .isEmpty();
     assertThat(change(root.replace("postgres", "lambda"), old, "version = \"2.0.0\"")).isEmpty();
   }
 

@@ -62,6 +62,11 @@ public record Stack(
     return new Stack(path, rootModule, environment, resources, disabled, state, all);
   }
 
+  /** Whether it only shows how to call a module. */
+  public boolean isExample() {
+    return EnvironmentFromStackPath.isExample(path);
+  }
+
   /** The source of evidence about it. */
   public Evidence.Source source() {
     return new Evidence.Source("stack:" + path, SourceFileKind.CLOUD, environment);

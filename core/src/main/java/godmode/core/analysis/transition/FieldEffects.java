@@ -4,7 +4,9 @@ import godmode.core.facts.resource.Deletion;
 import godmode.core.facts.resource.FieldRule.Behavior;
 import godmode.core.facts.resource.Resource;
 import godmode.core.facts.upgrade.Effect;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
@@ -24,6 +26,7 @@ record FieldEffects(Verdicts verdicts) {
     }
     List<FieldChange> changes =
         FieldChange.between(before.fields(), after.fields(), after.at(), dependencies);
+    Set<Difference.Cause> causes = new HashSet<>();
     for (FieldChange change : changes) {
       // Doubts add nothing to a certain replacement, or to a verdict on the same field.
       boolean isSuperseded =
@@ -34,7 +37,8 @@ record FieldEffects(Verdicts verdicts) {
                       it ->
                           it.name().equals(change.name())
                               || it.rule().behavior() == Behavior.REPLACE);
-      if (!isSuperseded) {
+      // One cause can reach a resource through several fields.
+      if (!isSuperseded && change.difference().cause().map(causes::add).orElse(true)) {
         judge(change, after.label(), fateIfReplaced(before, after));
       }
     }

@@ -189,7 +189,9 @@ final class CloudResources {
     for (ManagedResource managed : graph.all()) {
       DataHolder holder = DataHolder.describing(managed, graph.budget);
       boolean isJudged =
-          holder.isHolder || holder.isOptIn() || !holder.description.blocks("retention").isEmpty();
+          holder.isHolder
+              || (!stack.isExample()
+                  && (holder.isOptIn() || !holder.description.blocks("retention").isEmpty()));
       // A module may switch its store off. If that is unknown, the store is assumed to exist.
       if (isJudged
           && holder.isCreated().orElse(true)
@@ -337,9 +339,14 @@ final class CloudResources {
           .forEach(edit -> out.stated(new Claim.EditPossible(owner, edit), declared.at()));
     }
     DataHolderDeletion deletion = new DataHolderDeletion(holder);
+    // Examples follow each release, and nobody keeps data in them.
+    List<Field> versions = stack.isExample() ? List.of() : new VersionFields(holder).all();
     resource =
         resource
-            .with(Stream.concat(fields.all().stream(), repetition(declared).stream()).toList())
+            .with(
+                Stream.of(fields.all(), versions, repetition(declared).stream().toList())
+                    .flatMap(List::stream)
+                    .toList())
             .holdingData(deletion.of(Optional.of(root)), deletion.keepsIdentity())
             .lackingOwnData(!holdsData);
     out.stated(new Claim.ResourceSeen(owner, resource), declared.at());

@@ -40,11 +40,7 @@ record DataHolderFields(DataHolder holder, ResourceGraph graph) {
     if (holder.isCataloguedModule()) {
       fields.add(moduleVersion());
     }
-    VersionFields versions = new VersionFields(holder);
-    fields.addAll(versions.ofEngine());
-    if (CloudDetector.isRemoteModule(holder.resource.type())) {
-      fields.addAll(versions.ofModule(/* countsMinor= */ true));
-    }
+
     fields.addAll(new RetentionFields(holder, graph).all());
     return fields;
   }
@@ -52,9 +48,7 @@ record DataHolderFields(DataHolder holder, ResourceGraph graph) {
   /** The fields that decide whether the resource is replaced, for those that refer to it. */
   List<Field> asDependency() {
     List<Field> fields = ofArguments();
-    if (CloudDetector.isRemoteModule(holder.resource.type())) {
-      fields.addAll(new VersionFields(holder).ofModule(/* countsMinor= */ false));
-    }
+    fields.addAll(new VersionFields(holder).ofModule(/* length= */ 1));
     return fields;
   }
 

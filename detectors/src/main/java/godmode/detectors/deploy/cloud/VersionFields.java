@@ -22,9 +22,9 @@ record VersionFields(DataHolder holder) {
   /** Matches a version or a constraint, as opposed to a branch or a commit. */
   private static final Pattern RELEASE = Pattern.compile("[~>= v]*+\\d{1,4}+(\\.\\d++)*+");
 
-  /** The {@code version} blocks of the catalog. */
-  List<Field> ofEngine() {
-    List<Field> fields = new ArrayList<>();
+  /** The version of its module, and the {@code version} blocks of the catalog. */
+  List<Field> all() {
+    List<Field> fields = new ArrayList<>(ofModule(/* length= */ 2));
     for (Body.Block block : holder.description.blocks("version")) {
       String argument = block.label(0);
       if (!holder.ignores(argument) && holder.holdsData()) {
@@ -61,13 +61,15 @@ record VersionFields(DataHolder holder) {
   /**
    * The source and version of a module that was not read.
    *
-   * @param countsMinor whether a minor release counts, which by convention breaks nothing from 1.0
-   *     on
+   * @param length how many leading numbers of the version count
    */
-  List<Field> ofModule(boolean countsMinor) {
+  List<Field> ofModule(int length) {
+    if (!CloudDetector.isRemoteModule(holder.resource.type())) {
+      return List.of();
+    }
     String version = ResourceVersions.ofModule(holder.resource).orElse("");
     boolean isRelease = RELEASE.matcher(version).matches();
-    int length = countsMinor || series(version, 1).equals("[0]") ? 2 : 1;
+
     FieldValue value =
         isRelease ? FieldValue.of(version, series(version, length)) : FieldValue.hidden(version);
     FieldRule rule = FieldRule.of(Behavior.MAY_REPLACE, "", List.of());
