@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,9 @@ final class PublishedChartComparison {
   /** What has been said already, whether with the default values or with another option. */
   private final Set<List<?>> reported = new HashSet<>();
 
+  /** The names of the claims that need no option, so that none is the cause of their fate. */
+  private final Set<String> claimsWithDefaults = new HashSet<>();
+
   private @Nullable List<KubernetesObjects> earlierUnits;
 
   private PublishedChartComparison(Session earlier, Session later, Transitions withDefaults) {
@@ -62,6 +66,9 @@ final class PublishedChartComparison {
     this.unjudged = new ArrayList<>(withDefaults.unjudged());
     found.forEach(it -> reported.add(key(it)));
     unjudged.forEach(it -> reported.add(key(it)));
+    earlier.analysis().topology().installations().stream()
+        .flatMap(it -> it.storage().stream())
+        .forEach(it -> claimsWithDefaults.add(it.id().name()));
   }
 
   /**
@@ -121,18 +128,18 @@ final class PublishedChartComparison {
     // The search for options has looked up the subcharts that they switch on.
     Set<String> incomparable = later.downloads().incomparableWith(earlier.downloads());
     for (StorageOptions.Option option : options.stream().limit(MAX_OPTIONS).toList()) {
-      Transitions transitions =
-          Transitions.between(
-              revision(earlier, folder, isDefinition, option, incomparable),
-              revision(later, folder, isDefinition, option, incomparable));
+      Revision before = revision(earlier, folder, isDefinition, option, incomparable);
+      Revision after = revision(later, folder, isDefinition, option, incomparable);
+      Transitions transitions = Transitions.between(before, after);
       String assumption = "with " + option.inWords() + ", ";
       SourceLocation chart = SourceLocation.startOf(RepositoryPath.join(folder, "Chart.yaml"));
       UnaryOperator<SourceLocation> inRepository =
           at -> at.file().equals(ASSUMED_VALUES) ? chart : at;
       transitions.found().stream()
+          .filter(it -> !(claimsWithDefaults.contains(it.topic()) && warnsOf(it.component())))
           .filter(it -> reported.add(key(it)))
           .forEach(it -> found.add(it.assuming(assumption, inRepository)));
-      transitions.unjudged().stream()
+      Stream.concat(transitions.unjudged().stream(), droppedStores(before, after, transitions))
           .filter(it -> !isInDanger(it.component()) && reported.add(key(it)))
           .forEach(
               it ->
@@ -143,6 +150,27 @@ final class PublishedChartComparison {
                           assumption + it.why(),
                           inRepository.apply(it.at()))));
     }
+  }
+
+  /** The users of a chart do not expect an upgrade to stop their database, even if it stays. */
+  private Stream<UnjudgedChange> droppedStores(Revision before, Revision after, Transitions said) {
+    return before.installations().stream()
+        .filter(old -> old.server().isPresent() && !old.storage().isEmpty())
+        .filter(
+            old ->
+                after.installations().stream().noneMatch(it -> it.product().equals(old.product())))
+        .filter(old -> !warnsOf(old.component()))
+        .filter(
+            old -> said.unjudged().stream().noneMatch(it -> it.component().equals(old.component())))
+        .map(
+            old ->
+                new UnjudgedChange(
+                    old.environment(),
+                    old.component(),
+                    "the chart no longer runs it; check that its users are told to move the data in "
+                        + old.storage().get(0).label()
+                        + " first",
+                    SourceLocation.startOf(ASSUMED_VALUES)));
   }
 
   private boolean isStore(ExternalChart subchart) {

@@ -192,6 +192,29 @@ class PublishedChartTransitionsTest {
   }
 
   @Test
+  void an_optional_store_that_the_chart_drops_is_a_change_to_check() {
+    String definition = "apiVersion: v2\nname: wiki\nversion: 1.0.0\n";
+    String subchart =
+        """
+        dependencies:
+          - name: postgresql
+            version: 15.5.0
+            repository: oci://registry-1.docker.io/bitnamicharts
+            condition: bundled
+        """;
+    Transitions transitions =
+        compare(
+            Map.of("Chart.yaml", definition + subchart, "values.yaml", "bundled: false"),
+            Map.of("Chart.yaml", definition, "values.yaml", "bundled: false"));
+
+    assertThat(transitions.unjudged())
+        .map(it -> it.at() + " " + it.why())
+        .containsExactly(
+            "Chart.yaml:1 with bundled set, the chart no longer runs it; check that its users are"
+                + " told to move the data in the claim data-wiki-postgresql-0 first");
+  }
+
+  @Test
   void a_harmless_change_of_such_a_chart_gives_nothing() {
     String guard = "{{- if .Values.keep }}";
     Transitions transitions =
