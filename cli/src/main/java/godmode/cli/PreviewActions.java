@@ -1,7 +1,9 @@
 package godmode.cli;
 
+import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.vocabulary.EdgeType;
+import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.risk.Risk;
 import godmode.engine.interview.PageEditor;
 import godmode.engine.names.TypedComponentNames;
@@ -120,6 +122,9 @@ record PreviewActions(PageEditor editor, CorrectionDialog dialog, Consumer<Entry
 
   private String reword(Entry entry, Correction correction) {
     PageEdit earlier = editor.edit(entry);
+    if (correction == Correction.FIX) {
+      return rewordFix(entry, earlier);
+    }
     boolean isRemark = correction == Correction.REMARK;
     String oldText = earlier.hasWords() || isRemark ? earlier.text() : entry.claim();
     String oldFix =
@@ -138,6 +143,23 @@ record PreviewActions(PageEditor editor, CorrectionDialog dialog, Consumer<Entry
       return !earlier.hasWords() && text.equals(oldText) && fix.equals(oldFix)
           ? UNCHANGED
           : editor.correct(entry, text, fix).orElse("Corrected.");
+    } catch (CorrectionDialog.Canceled e) {
+      return UNCHANGED;
+    }
+  }
+
+  private String rewordFix(Entry entry, PageEdit earlier) {
+    String proposed =
+        entry
+            .conclusion(Requirement.class)
+            .flatMap(Requirement::change)
+            .map(Fix::action)
+            .orElse("");
+    try {
+      String fix = ask("What is the fix?", earlier.fix().isEmpty() ? proposed : earlier.fix());
+      return !earlier.hasWords() && fix.equals(proposed)
+          ? UNCHANGED
+          : editor.correct(entry, /* text= */ "", fix).orElse("Corrected.");
     } catch (CorrectionDialog.Canceled e) {
       return UNCHANGED;
     }

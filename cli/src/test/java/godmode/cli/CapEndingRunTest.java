@@ -86,7 +86,9 @@ class CapEndingRunTest {
         .containsPattern("on-failure: .*from: defaulted");
     assertThat(ending(session))
         .containsOnlyOnce(" must ")
-        .contains("must keep all work", "Next: For ");
+        .contains(
+            "must keep all work",
+            "Next: When its containers are removed and recreated, store loses");
   }
 
   @Test

@@ -188,7 +188,7 @@ class InterviewRunTest {
         .containsOnlyOnce("\nVerdict: ")
         .contains("Files written:\n  .godmode/shop.design.yaml\n")
         .contains("  git commit -m \"distributed: shop")
-        .containsSubsequence("git commit", "\nNext: Fix the greatest risk.");
+        .containsSubsequence("git commit", "\nNext: ");
   }
 
   @Test

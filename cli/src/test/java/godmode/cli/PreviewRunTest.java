@@ -69,7 +69,7 @@ class PreviewRunTest {
   }
 
   @Test
-  void edits_are_marked_escaped_and_regenerated_from_the_record() throws IOException {
+  void edits_are_escaped_and_regenerated_from_the_record() throws IOException {
     // An unmet requirement would fail the check, whatever the page says.
     shop.with(RECORD, shop.text(RECORD).replace("keeps-working", "may-stop"));
     typing(
@@ -77,9 +77,10 @@ class PreviewRunTest {
 
     assertThat(shop.text(PAGE))
         .containsSubsequence(
-            "\n**1. a\\|b, \\*c\\*: {d} #é 注文 &lt;b&gt;.** *(added by the maintainers)*",
+            "\n**1. a\\|b, \\*c\\*: {d} #é 注文 &lt;b&gt;.**",
             "```mermaid",
-            "2. **Orders vanish.** Mount a disk. *(corrected by the maintainers)*",
+            "2. **Orders vanish.** ([",
+            ") Mount a disk.",
             "1 line that the maintainers struck")
         .isEqualTo(regenerated());
     assertThat(shop.design("--cap", "--check").code()).isZero();
@@ -181,9 +182,9 @@ class PreviewRunTest {
 
   @Test
   void a_remark_leaves_a_requirement_unmet() throws IOException {
-    typing("correct " + numberOf("order: must") + "\nplanned for May\n");
+    typing("correct " + numberOf("Order: must") + "\nplanned for May\n");
 
-    assertThat(shop.text(PAGE)).contains("(**not met**). *(Maintainers: planned for May)*");
+    assertThat(shop.text(PAGE)).contains("(**not met**). *planned for May.*");
   }
 
   @Test

@@ -101,7 +101,7 @@ class PageLayoutTest {
 
   @Test
   void a_decision_about_the_whole_system_is_shown() throws IOException {
-    assertThat(compose("kafka", "survives.failures", "0")).contains("- the system: may be down.");
+    assertThat(compose("kafka", "survives.failures", "0")).contains("- The system: may be down.");
   }
 
   @Test
@@ -261,6 +261,40 @@ class PageLayoutTest {
   }
 
   @Test
+  void every_store_that_can_lose_its_data_is_named() throws IOException {
+    assertThat(cluster(5, 3))
+        .contains("1. **Each of `data1`, `data2`, `data3`, `data4` and `data5` loses its data");
+  }
+
+  @Test
+  void without_lasting_harm_the_widest_outage_opens_the_page() throws IOException {
+    String[] answers = {
+      "functions.buy.covers", "web",
+      "functions.buy.without.stops", "db",
+      "functions.buy.without.wrong-answer", "cache",
+      "dismissed.data-loss:db.because", "The host mounts a disk"
+    };
+    String page = page(Shop.in(folder), answers);
+
+    assertThat(page.substring(page.indexOf("**"), page.indexOf("Describes")).strip())
+        .isEqualTo("**\"buy\" stops while `web` or `db` is down**.");
+  }
+
+  @Test
+  void a_persons_fix_replaces_the_goal_for_work_that_only_they_know_to_be_lost()
+      throws IOException {
+    String record =
+        "schema: 1\nfunctions:\n  buy: {covers: [web], may-lose: false, without: {loses-work: [db]}}\n";
+    String edit = "page: {lines: {'requirement:function-loss:buy': {fix: Acknowledge last}}}\n";
+    String problem = "**\"buy\" can lose work while `db` is down**. ";
+
+    assertThat(page(Shop.in(folder).with(".godmode/shop.design.yaml", record)))
+        .contains(problem + "Keep the work that fails while `db` is down, and try it again later.");
+    assertThat(page(Shop.in(folder).with(".godmode/shop.design.yaml", record + edit)))
+        .contains(problem + "Acknowledge last.\n");
+  }
+
+  @Test
   void a_large_system_keeps_every_named_function() throws IOException {
     String page = cluster(30, 1);
 
@@ -278,7 +312,7 @@ class PageLayoutTest {
 
     assertThat(page(shop)).contains("**not met**", "loses its data");
     assertThat(page(shop, "dismissed.data-loss:db.because", "The host mounts a disk"))
-        .contains("must lose nothing (not verified)", "ruled out: The host mounts a disk")
+        .contains("must lose nothing (status unknown)", "ruled out: The host mounts a disk")
         .doesNotContain("not met", "`db` loses its data", "can be lost");
   }
 

@@ -269,7 +269,7 @@ class PagePropertiesTest {
       assertThat(text.orElse("?")).startsWith("?").contains(cell.note());
       return;
     }
-    if (text.isPresent() || cell.author() == Cell.Author.PERSON) {
+    if (text.isPresent() || (cell.author() == Cell.Author.PERSON && cell.isAffected())) {
       assertThat(text.orElseThrow()).contains(WORDS.get(cell.outcome().orElseThrow()), cell.note());
     }
     assertThat(page.section(Section.Kind.QUESTIONS).lines())
@@ -293,7 +293,7 @@ class PagePropertiesTest {
                       LineId.Kind.DECISION.of("function", cell.function()))
                   .stream()
                   .map(Line::plain))
-          .allMatch(it -> it.matches(".*(may lose work|not met|at risk|not verified).*"));
+          .allMatch(it -> it.matches(".*(may lose work|not met|at risk|status unknown).*"));
     }
   }
 

@@ -136,7 +136,8 @@ class PageTest {
   }
 
   @Test
-  void a_gap_is_in_the_summary_has_a_fix_and_is_marked_with_its_decision() throws IOException {
+  void a_gap_in_availability_yields_the_opening_to_lasting_harm_and_is_the_first_fix()
+      throws IOException {
     assertThat(
             page(
                 SEND,
@@ -146,10 +147,10 @@ class PageTest {
                 "functions.search.because",
                 "readers come at night"))
         .containsSubsequence(
-            "**\"search\" does not keep working if one instance fails** (requirement not met). It stops with",
+            "`queue` loses its data**",
             "## Fix, in this order",
             "1. **\"search\" does not keep working",
-            "- search: must keep working (**not met**). Reason: readers come at night.");
+            "- Search: must keep working (**not met**). Reason: readers come at night.");
   }
 
   @Test
@@ -159,7 +160,7 @@ class PageTest {
 
     assertThat(page.substring(0, page.indexOf("Describes")))
         .containsOnlyOnce("**A message")
-        .contains("(requirement not met for \"borrow\")")
+        .contains("(requirement not met)")
         .doesNotContain("lose work");
   }
 
@@ -198,7 +199,7 @@ class PageTest {
         new PageEditor(session, () -> {}).entries().stream().map(PagePreview.Entry::text).toList();
     Review written = new SessionFiles(session, request, "team", Instant.EPOCH).write().review();
 
-    assertThat(preview).contains("search: may lose work.");
+    assertThat(preview).contains("Search: may lose work.");
     assertThat(PagePreview.of(written).entries()).map(PagePreview.Entry::text).isEqualTo(preview);
   }
 
@@ -217,9 +218,11 @@ class PageTest {
   }
 
   @Test
-  void an_answer_against_a_traced_call_does_not_repeat_the_overruled_outcome() throws IOException {
+  void an_answer_against_a_traced_call_is_explained_below_the_table() throws IOException {
     assertThat(page(SEND, true, "functions.borrow.without.degraded", "queue"))
-        .contains("| `queue` | works without it (the analysis differs) |");
+        .contains(
+            "| `queue` | works without it |",
+            "- For \"borrow\" without `queue`, the answer \"works without it\" overrules godmode's reading of the code, \"stops\" (loans/app.py:14).");
   }
 
   @Test

@@ -97,8 +97,8 @@ class PairsTest {
             "functions: {checkout: {covers: [POST /orders]}}\npairs: {sync: {between: [parcels, db], fact: an order, may-disagree: false}}");
     assertThat(table(review))
         .containsExactly(
-            "an order: db and parcels, through queue | without queue, \"checkout\" stops | the copy is written later (L) | yes: a message can be lost if shipping stops during the work (main.py:5) | required, not met");
-    assertThat(lines(review, Section.Kind.LEAD).get(0))
+            "an order: db and parcels, through queue | without queue, \"checkout\" stops | the copy is written later (L) | yes: a message can be lost if shipping stops during the work (shipping/main.py:5) | required, not met");
+    assertThat(lines(review, Section.Kind.LEAD).get(1))
         .startsWith("After \"checkout\", db and parcels can disagree for good about an order");
     assertThat(ReviewHeadline.of(review).cap()).isEqualTo("unknown");
   }
@@ -125,7 +125,10 @@ class PairsTest {
             "web/app.py:6");
     assertThat(table(new Shop(folder).session(Optional.empty(), answer).review()))
         .containsExactly(
-            table(review).get(0).replace(" (main.py:5)", " (an agent says otherwise) (main.py:5)"));
+            table(review)
+                .get(0)
+                .replace(
+                    " (shipping/main.py:5)", " (an agent says otherwise) (shipping/main.py:5)"));
   }
 
   @Test
@@ -168,7 +171,8 @@ class PairsTest {
         review(
             withRedis(INSERT),
             "functions: {buy: {covers: [web], without: {stops: [redis]}}}\npairs: {db and redis: {may-disagree: false}}");
-    assertThat(table(review)).containsExactly("db and redis | ? | ? | ? | required, not verified");
+    assertThat(table(review))
+        .containsExactly("db and redis | ? | ? | ? | required, status unknown");
     assertThat(Requirements.of(review))
         .extracting(Requirement::status)
         .containsExactly(Requirement.Status.UNKNOWN);
@@ -263,8 +267,8 @@ class PairsTest {
         review(
             withMessages(),
             "pairs: {db and parcels: {may-disagree: false, note: nobody retries, harm: Checkout can lose an order}}");
-    assertThat(lines(review, Section.Kind.LEAD).get(0)).startsWith("Checkout can lose an order. ");
-    assertThat(table(review).get(0)).contains("| yes: nobody retries (main.py:5) |");
+    assertThat(lines(review, Section.Kind.LEAD).get(1)).startsWith("Checkout can lose an order. ");
+    assertThat(table(review).get(0)).contains("| yes: nobody retries (shipping/main.py:5) |");
   }
 
   @Test

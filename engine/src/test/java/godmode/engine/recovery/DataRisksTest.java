@@ -115,7 +115,7 @@ class DataRisksTest {
       assertThat(risks("compose.yaml", text))
           .map(it -> it.kind() + ": " + it.message())
           .containsExactly(
-              "message-loss: When its containers are removed and recreated, redis loses its queued jobs: it keeps its data in memory only (worker uses sidekiq)");
+              "message-loss: When its containers are removed and recreated, redis loses its queued jobs: it keeps its data in memory only");
     }
   }
 

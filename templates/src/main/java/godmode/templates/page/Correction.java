@@ -11,6 +11,8 @@ public enum Correction {
   IN_PAIR,
   /** People's words replace the claim and its fix. */
   RISK_AND_FIX,
+  /** People's words replace the fix of a requirement, whose status follows from answers. */
+  FIX,
   /** People's words replace the line. */
   WORDS,
   /** People's words follow the line. */
@@ -27,7 +29,8 @@ public enum Correction {
               : IN_GRID;
       case PAIR -> IN_PAIR;
       case RISK, OWN_RISK -> RISK_AND_FIX;
-      case REQUIREMENT, DECISION, DISMISSED -> REMARK;
+      case REQUIREMENT -> FIX;
+      case DECISION, DISMISSED, DISAGREEMENT -> REMARK;
       case DEPLOYMENT, OMISSION, QUESTION -> WORDS;
     };
   }

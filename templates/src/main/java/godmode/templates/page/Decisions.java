@@ -1,6 +1,5 @@
 package godmode.templates.page;
 
-import godmode.core.analysis.failure.StoreAnalysis;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.DecisionOrigin;
 import godmode.core.assembly.design.DeclaredFunction;
@@ -12,11 +11,10 @@ import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.FailureDomain;
+import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.requirement.Requirement;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -98,14 +96,12 @@ final class Decisions {
   private record Decision(String path, String words, Optional<SourceLocation> at) {}
 
   /**
-   * A function, or the stores of a class of data, with all that is decided about it.
+   * A function or a store, with all that is decided about it.
    *
-   * @param names the name of the function, or the ids of the stores
-   * @param isPhrase whether its names are words, and not the names of components
+   * @param isPhrase whether its name is words, and not the id of a component
    * @param reason why people decided so, from the record; may be empty
    */
-  private record Subject(
-      List<String> names, boolean isPhrase, List<Decision> decisions, String reason) {}
+  private record Subject(String name, boolean isPhrase, List<Decision> decisions, String reason) {}
 
   private final PageContext context;
   private final DeclaredValues declared;
@@ -131,7 +127,8 @@ final class Decisions {
                             .noneMatch(decision -> gap(decision).isPresent())));
     return Section.Kind.DECISIONS.of(
         Stream.concat(
-            subjects.map(this::line), DismissedRisk.allOf(declared).stream().map(this::line)));
+            Grouping.by(subjects, it -> List.of(it.isPhrase(), terms(it))).map(this::line),
+            DismissedRisk.allOf(declared).stream().map(this::line)));
   }
 
   /** How many failures the system as a whole must survive. */
@@ -158,10 +155,7 @@ final class Decisions {
                     .map(it -> new Decision(path, words, it.origin().place()))
                     .stream())
         .filter(it -> !isAcceptedProposal(it))
-        .map(
-            it ->
-                new Subject(
-                    List.of("the system"), /* isPhrase= */ true, List.of(it), /* reason= */ ""));
+        .map(it -> new Subject("the system", /* isPhrase= */ true, List.of(it), /* reason= */ ""));
   }
 
   private boolean isAcceptedProposal(Decision decision) {
@@ -173,11 +167,11 @@ final class Decisions {
    * Whether a decision about partitions is not worth showing: a store with one member has no side
    * to choose. It is still shown if the files do not meet it.
    */
-  private boolean isMoot(Decision decision, List<String> stores, String dataClass) {
+  private boolean isMoot(Decision decision, String store, String dataClass) {
     return decision.path().equals(DesignRecordKey.of(PARTITION, dataClass))
         && gap(decision).isEmpty()
         && context.stores().stream()
-            .filter(it -> stores.contains(it.component()))
+            .filter(it -> it.component().equals(store))
             .allMatch(it -> it.members().is(1));
   }
 
@@ -186,21 +180,18 @@ final class Decisions {
         .map(
             function ->
                 subject(
-                    List.of(function.name()),
-                    function.name(),
-                    ABOUT_FUNCTIONS,
-                    DeclaredFunction.BECAUSE));
+                    function.name(), function.name(), ABOUT_FUNCTIONS, DeclaredFunction.BECAUSE));
   }
 
   private Stream<Subject> data() {
-    Map<String, List<String>> storesByDataClass = new LinkedHashMap<>();
-    for (StoreAnalysis store : context.stores()) {
-      storesByDataClass
-          .computeIfAbsent(((Cluster) store.subject()).dataClass(), unused -> new ArrayList<>())
-          .add(store.component());
-    }
-    return storesByDataClass.entrySet().stream()
-        .map(it -> subject(it.getValue(), it.getKey(), ABOUT_DATA, "data.*.because"));
+    return context.stores().stream()
+        .map(
+            it ->
+                subject(
+                    it.component(),
+                    ((Cluster) it.subject()).dataClass(),
+                    ABOUT_DATA,
+                    "data.*.because"));
   }
 
   /**
@@ -209,16 +200,15 @@ final class Decisions {
    * @param recordKey the name of the function or class of data, which replaces {@code *} in paths
    * @param reasonField the record path of the reason, with {@code *} for that name
    */
-  private Subject subject(
-      List<String> names, String recordKey, List<Phrase> phrases, String reasonField) {
+  private Subject subject(String name, String recordKey, List<Phrase> phrases, String reasonField) {
     List<Decision> decisions =
         phrases.stream()
             .flatMap(it -> decision(it, recordKey).stream())
-            .filter(it -> !isMoot(it, names, recordKey) && !isAcceptedProposal(it))
+            .filter(it -> !isMoot(it, name, recordKey) && !isAcceptedProposal(it))
             .toList();
 
     return new Subject(
-        names,
+        name,
         reasonField.equals(DeclaredFunction.BECAUSE),
         decisions,
         declared.text(DesignRecordKey.of(reasonField, recordKey)).orElse(""));
@@ -239,29 +229,24 @@ final class Decisions {
   }
 
   private Optional<Requirement> gap(Decision decision) {
-    return unmet(decision).filter(requirement -> requirement.status().isGap());
+    return requirementsOf(decision).stream().filter(it -> it.status().isGap()).findFirst();
   }
 
-  private Optional<Requirement> unmet(Decision decision) {
-    return requirements.stream()
-        .filter(
-            requirement ->
-                requirement.path().equals(decision.path())
-                    && requirement.status() != Requirement.Status.MET)
-        .findFirst();
+  private List<Requirement> requirementsOf(Decision decision) {
+    return requirements.stream().filter(it -> it.path().equals(decision.path())).toList();
   }
 
-  /**
-   * Whether a function's promise to lose nothing is met. That check covers only crashes and
-   * restarts.
-   */
-  private boolean isMetForCrashes(Decision decision) {
-    return requirements.stream()
-        .filter(
-            requirement ->
-                requirement.path().equals(decision.path())
-                    && requirement.status() == Requirement.Status.MET)
-        .anyMatch(requirement -> requirement.kind() == Requirement.Kind.FUNCTION_LOSS);
+  /** The stores of one class of data share a decision, and each has a status of its own. */
+  private Optional<Requirement> requirement(Decision decision, Subject subject) {
+    List<Requirement> all = requirementsOf(decision);
+    return all.stream()
+        .filter(it -> it.subject().equals(subject.name()))
+        .findFirst()
+        .or(
+            () ->
+                all.stream()
+                    .filter(it -> subject.isPhrase() || !context.isStore(it.subject()))
+                    .findFirst());
   }
 
   private Statement line(DismissedRisk risk) {
@@ -275,31 +260,30 @@ final class Decisions {
         .states(LineId.Kind.DISMISSED.of(risk.id()), Quoted.FROM_RECORD);
   }
 
-  private Statement line(Subject subject) {
+  /** One line for the subjects that have the same decisions with the same status. */
+  private Statement line(List<Subject> alike) {
+    Subject first = alike.get(0);
+    List<String> names = alike.stream().map(Subject::name).toList();
     Sentence sentence =
-        context.sentence(subject.decisions().stream().flatMap(it -> it.at().stream()).toList());
-    if (subject.isPhrase()) {
-      sentence.linked(subject.names().get(0));
+        context.sentence(first.decisions().stream().flatMap(it -> it.at().stream()).toList());
+    if (first.isPhrase()) {
+      sentence.linked(context.capitalized(String.join("; ", names)));
     } else {
-      sentence.names(subject.names());
+      sentence.names(names);
     }
+    return sentence
+        .add(terms(first))
+        .states(
+            LineId.Kind.DECISION.of(first.isPhrase() ? "function" : "data", first.name()),
+            Quoted.FROM_RECORD);
+  }
+
+  private Text terms(Subject subject) {
+    Sentence sentence = context.sentence(List.of());
     String separator = ": ";
     for (Decision decision : subject.decisions()) {
       sentence.text(separator + decision.words());
-      unmet(decision)
-          .ifPresent(
-              requirement ->
-                  (requirement.status().isGap()
-                          ? sentence.text(" (").bold(requirement.status().word())
-                          : sentence.text(" (not verified"))
-                      .text(")"));
-      if (isMetForCrashes(decision)) {
-        // A risk in somebody's own words may say that work is lost.
-        sentence.text(
-            PageEdit.allOf(declared, PageEdit.RISKS).isEmpty()
-                ? " (checked only for crashes and restarts)"
-                : " (not verified against the risks that people added)");
-      }
+      requirement(decision, subject).ifPresent(it -> addStatus(sentence, it));
       separator = "; ";
     }
     return sentence
@@ -308,9 +292,22 @@ final class Decisions {
                 ? "."
                 : (subject.decisions().isEmpty() ? ": " : ". Reason: ")
                     + Sentence.ended(subject.reason()))
-        .states(
-            LineId.Kind.DECISION.of(
-                subject.isPhrase() ? "function" : "data", subject.names().get(0)),
-            Quoted.FROM_RECORD);
+        .cell();
+  }
+
+  private void addStatus(Sentence sentence, Requirement requirement) {
+    Requirement.Status status = requirement.status();
+    if (status.isGap()) {
+      sentence.text(" (").bold(status.word()).text(")");
+    } else if (status != Requirement.Status.MET) {
+      sentence.text(
+          status == Requirement.Status.UNKNOWN ? " (status unknown)" : " (" + status.word() + ")");
+    } else if (requirement.kind() == Requirement.Kind.FUNCTION_LOSS) {
+      // A risk in somebody's own words may say that work is lost.
+      sentence.text(
+          PageEdit.allOf(declared, PageEdit.RISKS).isEmpty()
+              ? " (met for crashes and restarts)"
+              : " (not verified against the risks that people added)");
+    }
   }
 }

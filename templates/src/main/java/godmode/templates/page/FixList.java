@@ -7,6 +7,7 @@ import godmode.core.judgment.risk.Risk;
 import godmode.core.judgment.risk.RiskCause;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -27,23 +28,39 @@ final class FixList {
   Stream<Statement> lines() {
     FixText text = new FixText(context);
     Stream<Statement> required =
-        Grouping.by(context.gaps().stream(), Requirement::change)
-            .map(it -> it.get(0))
-            .map(gap -> context.riskBehind(gap).map(text::of).orElseGet(() -> text.of(gap)));
+        Grouping.by(context.gaps().stream(), this::change)
+            .map(
+                gaps ->
+                    context.riskBehind(gaps.get(0)).map(text::of).orElseGet(() -> text.of(gaps)));
     Stream<Statement> ranked =
         context.risks().stream().filter(it -> !isPremature(it)).sorted(BROKEN_FIRST).map(text::of);
     return Grouping.by(
             Stream.of(context.totalLoss().stream().map(text::of), required, ranked)
                 .flatMap(it -> it),
-            FixList::remedy)
+            it -> remedy(it, text))
         .map(it -> it.get(0));
   }
 
-  /** An outbox ends every kind of dual write, so they share one entry. */
-  private static Object remedy(Statement entry) {
-    return entry.conclusions().get(0) instanceof Risk risk && risk.is(RiskCause.Kind.DUAL_WRITE)
-        ? RiskCause.Kind.DUAL_WRITE
-        : entry.id();
+  /** Gaps share an entry if one change closes them, in people's words or else in godmode's. */
+  private Object change(Requirement gap) {
+    String ownFix = context.ownFix(gap);
+    return List.of(
+        ownFix.isEmpty() ? gap.change() : ownFix,
+        context.riskBehind(gap).<Object>map(Risk::id).orElse(gap.kind()));
+  }
+
+  /**
+   * An outbox ends every kind of dual write, so they share one entry. Replicas that nobody requires
+   * are advice for any system, which is given once for stores and once for services.
+   */
+  private Object remedy(Statement entry, FixText text) {
+    if (!(entry.conclusions().get(0) instanceof Risk risk)) {
+      return entry.id();
+    }
+    if (risk.isOutageOfComponent() && text.isChoice(risk)) {
+      return List.of(RiskCause.Kind.OUTAGE, context.isStore(risk.component()));
+    }
+    return risk.is(RiskCause.Kind.DUAL_WRITE) ? RiskCause.Kind.DUAL_WRITE : entry.id();
   }
 
   /**

@@ -3,40 +3,74 @@ package godmode.templates.page;
 import godmode.core.analysis.delivery.Delivery;
 import godmode.core.analysis.delivery.DeliveryCause;
 import godmode.core.analysis.delivery.Hazard;
+import godmode.core.analysis.pair.Pair;
+import godmode.core.analysis.pair.Pairs;
 import godmode.core.analysis.remedy.Fix;
+import godmode.core.assembly.design.Cluster;
 import godmode.core.facts.catalog.Technology;
+import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.Conclusion;
+import godmode.core.facts.fact.SourceLocation;
+import godmode.core.facts.vocabulary.SharedPhrases;
+import godmode.core.facts.vocabulary.Storage;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.risk.Risk;
 import godmode.core.judgment.risk.RiskCause;
 import godmode.core.judgment.risk.RiskText;
-import godmode.core.judgment.wording.ImpactWords;
+import godmode.core.judgment.wording.PairWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Words one entry of the list of fixes: the damage, its cause and place, and the change. */
 final class FixText {
+  /** Refers to the footnote about fixes that need steps on a running system. */
+  static final String FOOTNOTE = " †";
+
   private final PageContext context;
 
   FixText(PageContext context) {
     this.context = context;
   }
 
-  Statement of(Requirement gap) {
+  /** The entry for gaps that one change closes. */
+  Statement of(List<Requirement> gaps) {
+    Requirement gap = gaps.get(0);
     Fix fix = gap.change().orElseThrow();
+    List<SourceLocation> code = context.inCode(gap.evidence());
     Sentence sentence =
         context
-            .sentence(gap.evidence(), gap.subject())
-            .marking(context.components())
-            .bold(context.harm(gap))
-            .prose(
-                gap.kind() == Requirement.Kind.FUNCTION_LOSS
-                    ? ""
-                    : ". " + Sentence.unended(gap.have()))
-            .cited()
-            .prose(". " + fix.action());
-    return finish(sentence, fix).states(context.id(gap), gap);
+            .sentence(code.isEmpty() ? gap.evidence() : code, gap.subject())
+            .marking(context.components());
+    List<Pair> pairs = gaps.stream().flatMap(this::pair).toList();
+    if (!pairs.isEmpty()) {
+      Pair pair = pairs.get(0);
+      sentence
+          .quoting(PairTable.wordsOfPeople(pair))
+          .bold(context.capitalized(PairWords.harm(pair)))
+          .prose(PairWords.cause(pair));
+    } else {
+      sentence
+          .bold(context.harm(gaps))
+          .prose(
+              gap.kind() == Requirement.Kind.FUNCTION_LOSS
+                  ? ""
+                  : ". " + Sentence.unended(gap.have()));
+    }
+    if (!code.isEmpty()) {
+      sentence.cited();
+    }
+    pairs.stream()
+        .skip(1)
+        .forEach(it -> sentence.prose(". So can " + PairWords.copies(List.of(it))));
+    sentence.thenFix().prose(fix.action());
+    return finish(sentence, fix, gaps.stream(), List.of())
+        .states(context.id(gap), gaps.toArray(Conclusion[]::new));
+  }
+
+  private Stream<Pair> pair(Requirement gap) {
+    return Pairs.of(context.design()).established().stream()
+        .filter(it -> gap.kind() == Requirement.Kind.AGREEMENT && it.name().equals(gap.subject()));
   }
 
   Statement of(Risk risk) {
@@ -49,13 +83,21 @@ final class FixText {
             .bold(context.capitalized(text.headline()))
             .prose(text.cause().isEmpty() ? "" : ": " + text.cause())
             .cited()
-            .prose(others.isEmpty() ? "" : "; likewise in " + ImpactWords.names(others));
+            .prose(others.isEmpty() ? "" : "; likewise in " + SharedPhrases.list(others));
     sentence
-        .text(isChoice(risk) ? ". If that is not acceptable: " : ". ")
+        .thenFix()
+        .text(isChoice(risk) ? "If that is not acceptable: " : "")
         .prose(risk.fix().action())
         .text(precondition(risk));
+    if (risk.is(RiskCause.Kind.DATA_LOSS)) {
+      risk.components().stream()
+          .flatMap(it -> context.design().cluster(it).stream())
+          .flatMap(it -> besidesVolume(it).stream())
+          .distinct()
+          .forEach(it -> sentence.prose(" " + it));
+    }
     Stream<Requirement> gaps = context.gapsFrom(risk);
-    return finish(sentence, risk.fix())
+    return finish(sentence, risk.fix(), context.gapsFrom(risk), risk.components())
         .states(
             LineId.Kind.RISK.of(risk.id()),
             Stream.concat(Stream.of(risk), gaps).toArray(Conclusion[]::new));
@@ -74,20 +116,32 @@ final class FixText {
   }
 
   /**
-   * Whether the fix is optional: the risk is an outage that breaks no requirement. Replicas have a
-   * price, and only a requirement says that a system must pay it.
+   * Whether the fix is optional: the risk breaks no requirement, and is an outage or the loss of
+   * data that can be made again. Only a requirement says that a system must pay for preventing it.
    */
-  private boolean isChoice(Risk risk) {
-    return risk.isOutageOfComponent()
+  boolean isChoice(Risk risk) {
+    boolean isBearable =
+        risk.isOutageOfComponent()
+            || (risk.damage() == Risk.Damage.ALL_DATA
+                && !context.hasRecords(risk)
+                && risk.components().stream().anyMatch(context::isDisposable));
+    return isBearable
         && context.gaps().stream().noneMatch(requirement -> FixList.settles(risk, requirement));
   }
 
-  /**
-   * Ends the entry. A dagger refers to the footnote about fixes that need steps on a running
-   * system.
-   */
-  private static Sentence finish(Sentence sentence, Fix fix) {
-    return sentence.text(fix.steps().isEmpty() ? "" : " †");
+  /** Ends the entry with all that its requirements need, unless its fix covers that. */
+  private Sentence finish(
+      Sentence sentence, Fix fix, Stream<Requirement> gaps, List<String> fixed) {
+    for (Requirement gap : gaps.toList()) {
+      List<String> weakPoints = context.weakPoints(gap);
+      if (weakPoints.size() > 1 && !fixed.containsAll(weakPoints)) {
+        sentence
+            .text(" To meet the requirement for " + gap.label() + ", each of ")
+            .names(weakPoints)
+            .text(" must survive that failure.");
+      }
+    }
+    return sentence.text(fix.steps().isEmpty() ? "" : FOOTNOTE);
   }
 
   /** The components that need the same change, and that the headline does not name. */
@@ -108,6 +162,25 @@ final class FixText {
   private static Stream<DeliveryCause> citedCauses(Risk risk, Delivery delivery) {
     return delivery.causes().stream()
         .filter(it -> risk.has(it) && it.at().equals(risk.evidence().stream().findFirst()));
+  }
+
+  /** What a store needs to keep its data, apart from the volume that it lacks. */
+  private static Optional<String> besidesVolume(Cluster store) {
+    if (store.isManaged()
+        || store.fact(Attributes.STORAGE).value().equals(Optional.of(Storage.MEMORY))) {
+      return Optional.empty();
+    }
+    if ((store.runs("redis") || store.runs("valkey"))
+        && !store.facts().mentions(Attributes.FLUSH)) {
+      return Optional.of(
+          "Without `appendonly yes`, a crash of "
+              + store.id()
+              + " still loses the writes since its last snapshot.");
+    }
+    return store.runs("rabbitmq") && store.fact(Attributes.DATA_DIRECTORY).value().isEmpty()
+        ? Optional.of(
+            "The official RabbitMQ image uses /var/lib/rabbitmq, and finds its data again only under the same node name.")
+        : Optional.empty();
   }
 
   /**

@@ -9,12 +9,34 @@ import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.risk.Risk;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The candidates for the opening of the page: what does lasting harm, the worst first. */
+/**
+ * The candidates for the opening of the page: what does lasting harm, the worst first, or else the
+ * widest outages.
+ */
 final class Lead {
+  private static final Set<Requirement.Kind> LASTING =
+      EnumSet.of(
+          Requirement.Kind.FUNCTION_LOSS,
+          Requirement.Kind.RPO,
+          Requirement.Kind.PARTITION,
+          Requirement.Kind.FUNCTION_REPEAT,
+          Requirement.Kind.DUPLICATES);
+  private static final Set<Requirement.Kind> PASSING =
+      EnumSet.of(
+          Requirement.Kind.FUNCTION_AVAILABILITY,
+          Requirement.Kind.FUNCTION_PARTITION,
+          Requirement.Kind.FAULT_TOLERANCE,
+          Requirement.Kind.READS,
+          Requirement.Kind.RTO);
+
   private final PageContext context;
 
   Lead(PageContext context) {
@@ -22,83 +44,126 @@ final class Lead {
   }
 
   Stream<Statement> lines() {
-    Stream<Statement> candidates =
-        Stream.of(
-                new PairTable(context).lead(),
+    List<Statement> lasting =
+        distinct(
+            Stream.of(
                 context.totalLoss().stream().map(this::risk),
-                context.gaps().stream()
-                    .filter(it -> it.kind() != Requirement.Kind.AGREEMENT)
-                    .map(this::unmet),
-                cells(Outcome.LOSES_WORK, " can lose work"),
-                cells(Outcome.WRONG_ANSWER, " can give a wrong or empty answer"),
+                new PairTable(context).lead(),
+                unmet(LASTING),
+                lostWork(),
                 context.risks().stream()
                     .filter(this::isLasting)
                     .sorted(FixList.BROKEN_FIRST)
-                    .map(this::risk))
-            .flatMap(it -> it);
+                    .map(this::risk)));
+    return (lasting.isEmpty() ? distinct(Stream.of(unmet(PASSING), widestOutage())) : lasting)
+        .stream();
+  }
+
+  private List<Statement> distinct(Stream<Stream<Statement>> groups) {
+    Stream<Statement> candidates = groups.flatMap(it -> it);
     Stream<Statement> distinct = Grouping.by(candidates, Statement::id).map(it -> it.get(0));
-    return Grouping.by(distinct, this::topic).map(it -> it.get(0));
+    return Grouping.by(distinct, this::topic).map(it -> it.get(0)).toList();
   }
 
   /** Lines with the same topic, such as two ways to lose a message, tell readers the same. */
   private Object topic(Statement line) {
     Conclusion first = line.conclusions().get(0);
     if (first instanceof Requirement gap) {
-      return context.riskBehind(gap).<Object>map(Risk::damage).orElse(line.id());
+      return context.riskBehind(gap).<Object>map(Risk::damage).orElse(gap.kind());
     }
     if (first instanceof Risk risk) {
       return risk.damage();
     }
     // Copies disagree for good when an update is lost on its way.
-    return line.id().kind() == LineId.Kind.PAIR ? Risk.Damage.LOST_MESSAGES : line.id();
+    return line.id().kind() == LineId.Kind.PAIR
+        ? Risk.Damage.LOST_MESSAGES
+        : Requirement.Kind.FUNCTION_LOSS;
   }
 
-  private Statement unmet(Requirement gap) {
-    return context
-        .sentence(gap.evidence(), gap.subject())
-        .marking(context.components())
-        .bold(context.harm(gap))
-        .prose(
-            gap.kind() == Requirement.Kind.FUNCTION_LOSS
-                ? status(gap) + "."
-                : " (requirement " + gap.status().word() + "). " + gap.have())
-        .states(context.id(gap), gap);
+  private Stream<Statement> unmet(Set<Requirement.Kind> kinds) {
+    return Grouping.by(
+            context.gaps().stream().filter(it -> kinds.contains(it.kind())),
+            it -> List.of(it.kind(), it.have()))
+        .map(this::unmet);
+  }
+
+  private Statement unmet(List<Requirement> gaps) {
+    Requirement gap = gaps.get(0);
+    Sentence sentence =
+        context
+            .sentence(gap.evidence(), gap.subject())
+            .marking(context.components())
+            .bold(context.harm(gaps))
+            .text(status(gap) + ".");
+    List<String> weakPoints = context.weakPoints(gap);
+    if (weakPoints.size() > 1) {
+      sentence.text(" It needs ").names(weakPoints).text(", which do not survive that.");
+    } else if (gap.kind() != Requirement.Kind.FUNCTION_LOSS) {
+      sentence.prose(" " + gap.have());
+    }
+    return sentence.states(context.id(gap), gaps.toArray(Conclusion[]::new));
   }
 
   private static String status(Requirement gap) {
-    return " (requirement " + gap.status().word() + " for " + gap.label() + ")";
+    return " (requirement " + gap.status().word() + ")";
   }
 
-  private Stream<Statement> cells(Outcome outcome, String harm) {
-    Stream<Cell> cells =
-        context.grid().components().stream()
-            .flatMap(it -> context.grid().row(it).stream())
-            .filter(
-                it ->
-                    it.disagreesWith()
-                        .filter(other -> other.author() == Cell.Author.PERSON)
-                        .isEmpty())
-            .filter(
-                it -> it.says(outcome) && !(outcome == Outcome.LOSES_WORK && isLossDecided(it)));
-    return Grouping.by(cells, Cell::component)
+  private Stream<Statement> lostWork() {
+    return outages(it -> it.says(Outcome.LOSES_WORK) && !isLossDecided(it))
+        .map(it -> outage(it, context.functionsOf(it) + " can lose work"));
+  }
+
+  private Stream<Statement> widestOutage() {
+    return outages(it -> it.says(Outcome.STOPS) && it.certain() && !context.isTautology(it))
+        .limit(1)
         .map(
-            row -> {
-              Cell first = row.get(0);
-              return context
-                  .sentence(first.evidence(), first.component())
-                  .marking(List.of(first.component()))
-                  .bold(
-                      context.functionsOf(row) + harm + " while " + first.component() + " is down")
-                  .text(
-                      row.stream().anyMatch(it -> it.author() == Cell.Author.AGENT)
-                          ? ", according to a coding agent"
-                          : "")
-                  .text(
-                      row.size() > 1 || first.note().isEmpty()
-                          ? "."
-                          : ": " + Sentence.ended(first.note()))
-                  .states(LineId.Kind.OUTAGE.of(first.component()), row.toArray(Cell[]::new));
+            cells -> {
+              long count = functionCount(cells);
+              return outage(
+                  cells,
+                  count > 2 && count == context.grid().functions().size()
+                      ? "Every function on this page stops"
+                      : context.functionsOf(cells) + (count == 1 ? " stops" : " stop"));
             });
+  }
+
+  /** The selected cells, grouped by the functions of their row, the most functions first. */
+  private Stream<List<Cell>> outages(Predicate<Cell> isSelected) {
+    Stream<List<Cell>> rows =
+        context.grid().components().stream()
+            .map(
+                id ->
+                    context.grid().row(id).stream()
+                        .filter(isSelected.and(Lead::isUndisputed))
+                        .toList())
+            .filter(it -> !it.isEmpty());
+    return Grouping.by(rows, context::functionsOf)
+        .map(it -> it.stream().flatMap(List::stream).toList())
+        .sorted(Comparator.comparing(it -> -functionCount(it)));
+  }
+
+  private static boolean isUndisputed(Cell cell) {
+    return !cell.isDisputed()
+        && cell.disagreesWith().filter(it -> it.author() == Cell.Author.PERSON).isEmpty();
+  }
+
+  private static long functionCount(List<Cell> cells) {
+    return cells.stream().map(Cell::function).distinct().count();
+  }
+
+  private Statement outage(List<Cell> cells, String effect) {
+    Cell first = cells.get(0);
+    return context
+        .sentence(first.evidence(), first.component())
+        .marking(cells.stream().map(Cell::component).toList())
+        .bold(effect + PageContext.whileDown(cells))
+        .text(
+            cells.stream().anyMatch(it -> it.author() == Cell.Author.AGENT)
+                ? ", according to a coding agent"
+                : "")
+        .text(
+            cells.size() > 1 || first.note().isEmpty() ? "." : ": " + Sentence.ended(first.note()))
+        .states(LineId.Kind.OUTAGE.of(first.component()), cells.toArray(Cell[]::new));
   }
 
   /** Whether people accept the loss, or an unmet requirement already tells of it. */
@@ -118,11 +183,13 @@ final class Lead {
   /** An outage ends. Damage to data does not, and neither does a defect that needs no fault. */
   private boolean isLasting(Risk risk) {
     if (risk.damage() == Risk.Damage.ALL_DATA || risk.damage() == Risk.Damage.RECENT_DATA) {
-      return risk.components().stream().anyMatch(this::keepsWork);
+      return context.hasRecords(risk)
+          || (risk.components().stream().anyMatch(this::keepsWork)
+              && risk.components().stream().noneMatch(context::isDisposable));
     }
     if (risk.damage() == Risk.Damage.NO_BACKUP_FOUND) {
-      // Nobody has said that the files of an application cannot be made again.
-      return risk.components().stream().anyMatch(context::isStore);
+      // A backup may be made elsewhere, and nobody has said that it is not.
+      return false;
     }
     return risk.trigger() == Risk.Trigger.NONE
         || risk.damage().compareTo(Risk.Damage.FULL_OUTAGE) < 0;

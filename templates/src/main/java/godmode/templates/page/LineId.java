@@ -19,6 +19,7 @@ public record LineId(Kind kind, String subject) {
     PAIR,
     DECISION,
     DISMISSED,
+    DISAGREEMENT,
     QUESTION;
 
     public LineId of(String... subject) {

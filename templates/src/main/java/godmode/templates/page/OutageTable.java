@@ -23,15 +23,20 @@ final class OutageTable {
 
   private final PageContext context;
   private final Grid grid;
+  private final List<String> components;
   private final List<UserFunction> functions;
   private final boolean isFolded;
 
   OutageTable(PageContext context) {
     this.context = context;
     this.grid = context.grid();
+    this.components =
+        grid.components().stream()
+            .filter(it -> grid.row(it).stream().anyMatch(OutageTable::isNews))
+            .toList();
     this.functions =
         grid.functions().stream()
-            .filter(it -> grid.column(it.name()).stream().anyMatch(this::isShown))
+            .filter(it -> components.stream().anyMatch(id -> isShown(grid.cell(it.name(), id))))
             .toList();
     this.isFolded = functions.size() > COLUMNS_MAX;
   }
@@ -40,9 +45,8 @@ final class OutageTable {
     Stream<String> heads =
         isFolded ? Stream.of("known effects") : functions.stream().map(UserFunction::label);
     List<List<Cell>> rows =
-        grid.components().stream()
+        components.stream()
             .map(id -> functions.stream().map(it -> grid.cell(it.name(), id)).toList())
-            .filter(row -> row.stream().anyMatch(this::isShown))
             .toList();
     boolean hasNews =
         rows.stream().flatMap(List::stream).anyMatch(it -> isShown(it) && !context.isTautology(it));
@@ -51,10 +55,47 @@ final class OutageTable {
         hasNews ? rows.stream().map(this::row) : Stream.empty());
   }
 
-  private boolean isShown(Cell cell) {
+  private static boolean isNews(Cell cell) {
     return !cell.note().isEmpty()
         || cell.isDisputed()
-        || (cell.isEstablished() && (cell.isAffected() || cell.author() != Cell.Author.FILES));
+        || (cell.isEstablished() && cell.isAffected());
+  }
+
+  private boolean isShown(Cell cell) {
+    return isNews(cell) || (cell.isEstablished() && cell.author() != Cell.Author.FILES);
+  }
+
+  /** Says what the cells overrule, once for all that overrule the same conclusion. */
+  Stream<Statement> disagreements() {
+    Stream<Cell> cells =
+        grid.components().stream()
+            .flatMap(it -> grid.row(it).stream())
+            .filter(it -> it.isEstablished() && !it.isDisputed())
+            .filter(it -> it.disagreesWith().filter(OutageTable::isWorthChecking).isPresent());
+    Stream<List<Cell>> rows = Grouping.by(cells, it -> List.of(it.component(), dissent(it)));
+    // A row can have several of these lines, so the id of each also names a function.
+    return Grouping.by(rows, it -> List.of(context.functionsOf(it), dissent(it.get(0))))
+        .map(it -> disagreement(it.stream().flatMap(List::stream).toList()));
+  }
+
+  private Statement disagreement(List<Cell> cells) {
+    Cell first = cells.get(0);
+    return context
+        .sentence(first.disagreesWith().orElseThrow().evidence(), first.component())
+        .text("For " + context.functionsOf(cells) + " without ")
+        .names(cells.stream().map(Cell::component).distinct().toList(), "or")
+        .text(", " + dissent(first))
+        .cited()
+        .text(".")
+        .states(
+            LineId.Kind.DISAGREEMENT.of(first.component(), first.function()),
+            cells.toArray(Cell[]::new));
+  }
+
+  private String dissent(Cell cell) {
+    Cell other = cell.disagreesWith().orElseThrow();
+    return "the answer \"%s\" overrules %s \"%s\""
+        .formatted(words(cell), source(other), words(other));
   }
 
   private Line row(List<Cell> cells) {
@@ -127,13 +168,6 @@ final class OutageTable {
                 text.text(" (")
                     .add(context.sentence(List.of(it.at())).linked("agent").cell())
                     .text(": " + it.note() + ")"));
-    cell.disagreesWith()
-        .filter(OutageTable::isWorthChecking)
-        .ifPresent(
-            other ->
-                text.text(" (")
-                    .add(context.sentence(other.evidence()).linked(source(other)).cell())
-                    .text(other.author() == Cell.Author.FILES ? ")" : ": " + words(other) + ")"));
     return text.cell();
   }
 
@@ -156,9 +190,9 @@ final class OutageTable {
 
   private static String source(Cell cell) {
     return switch (cell.author()) {
-      case FILES -> "the analysis differs";
-      case PERSON -> "another answer implies";
-      case AGENT -> "an agent says";
+      case FILES -> "godmode's reading of the code,";
+      case PERSON -> "what another answer implies,";
+      case AGENT -> "a coding agent's answer,";
     };
   }
 

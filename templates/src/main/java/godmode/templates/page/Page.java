@@ -3,6 +3,7 @@ package godmode.templates.page;
 import godmode.core.judgment.review.Review;
 import godmode.templates.page.Section.Kind;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -25,10 +26,17 @@ public record Page(String system, List<Section> sections, String mermaid) {
         review.system(), sections, new Arrows(context).mermaid(section(sections, Kind.DIAGRAM)));
   }
 
+  /** The first entry of the list of fixes, as plain text without its footnote. */
+  public static Optional<String> firstFix(Review review) {
+    return of(review, /* pathToRoot= */ "").section(Kind.FIXES).lines().stream()
+        .findFirst()
+        .map(it -> it.plain().replace(FixText.FOOTNOTE, ""));
+  }
+
   /** All lines that the analysis offers, with what people made of them. */
   static PageEdits edits(PageContext context) {
     return new PageEdits(
-        context.review().declared(),
+        context,
         List.of(
             Kind.LEAD.of(new Lead(context).lines()),
             Kind.SCOPE.of(
@@ -42,6 +50,7 @@ public record Page(String system, List<Section> sections, String mermaid) {
             Kind.FIXES.of(new FixList(context).lines()),
             new Decisions(context).section(),
             Kind.QUESTIONS.of(new OpenQuestions(context).lines()),
+            Kind.DISAGREEMENTS.of(new OutageTable(context).disagreements()),
             Kind.CLOSING.of(Stream.empty())));
   }
 

@@ -7,17 +7,20 @@ import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.FunctionBehavior;
 import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.function.UserFunction;
+import godmode.core.analysis.impact.ImpactAnalysis;
 import godmode.core.analysis.impact.StoreOutcome;
 import godmode.core.assembly.design.CitedLocationChooser;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
+import godmode.core.assembly.design.PageEdit;
 import godmode.core.assembly.evidence.Deployment;
 import godmode.core.assembly.evidence.DetectionSite;
 import godmode.core.assembly.evidence.Installation;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.fact.SourceLocation;
+import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.EnumSpelling;
 import godmode.core.facts.vocabulary.Orchestrator;
 import godmode.core.facts.vocabulary.ReplicationFamily;
@@ -44,6 +47,7 @@ final class PageContext {
   private final SystemAnalysis analysis;
   private final List<Requirement> requirements;
 
+  private final List<Risk> risks;
   private final String pathToRoot;
 
   private final ShortNames shortNames;
@@ -58,6 +62,7 @@ final class PageContext {
         Requirements.of(review).stream()
             .filter(requirement -> requirement.environment().equals(analysis.environment()))
             .toList();
+    this.risks = analysis.risksInFull(this::concernsUsers);
     this.pathToRoot = pathToRoot;
 
     this.shortNames =
@@ -101,11 +106,19 @@ final class PageContext {
 
   /** The risk that is the reason for a gap. */
   Optional<Risk> riskBehind(Requirement gap) {
+    if (!ownFix(gap).isEmpty()) {
+      return Optional.empty();
+    }
     return risks().stream()
         .filter(it -> FixList.settles(it, gap))
         // Several services can send through one line of a shared library.
         .min(Comparator.comparing(it -> !it.evidence().containsAll(gap.evidence())))
         .or(() -> losingCell(gap).flatMap(this::dualWriteInto));
+  }
+
+  /** The fix that a person gave for a gap; empty if there is none. */
+  String ownFix(Requirement gap) {
+    return PageEdit.of(review.declared(), PageEdit.LINES, ownId(gap).toString()).fix();
   }
 
   Stream<Requirement> gapsFrom(Risk risk) {
@@ -134,46 +147,114 @@ final class PageContext {
         : Optional.empty();
   }
 
-  /** What an unmet requirement means for users, as a clause. For a loss, it says what is lost. */
-  String harm(Requirement gap) {
-    return switch (gap.kind()) {
-      case FUNCTION_LOSS ->
-          losingCell(gap)
-              .map(
-                  it ->
-                      "%s %s lose work while %s is down"
-                          .formatted(gap.label(), it.certain() ? "can" : "may", it.component()))
-              .orElseGet(() -> Sentence.unended(gap.have()));
-      case FUNCTION_REPEAT -> gap.label() + " can take effect twice";
-      default -> gap.label() + (gap.certain() ? " does not " : " may not ") + gap.need();
-    };
+  /**
+   * What unmet requirements with one fix mean for users, as a clause. For a loss, it says what is
+   * lost.
+   */
+  String harm(List<Requirement> gaps) {
+    Requirement gap = gaps.get(0);
+    String subjects =
+        SharedPhrases.list(
+            gaps.stream().filter(it -> it.kind() == gap.kind()).map(Requirement::label).toList());
+    return capitalized(
+        switch (gap.kind()) {
+          case FUNCTION_LOSS ->
+              losingCell(gap)
+                  .map(
+                      it ->
+                          subjects
+                              + (it.certain() ? " can" : " may")
+                              + " lose work"
+                              + whileDown(alike(it)))
+                  .orElseGet(() -> Sentence.unended(gap.have()));
+          case FUNCTION_REPEAT -> subjects + " can take effect twice";
+          default -> gap.label() + (gap.certain() ? " does not " : " may not ") + gap.need();
+        });
+  }
+
+  private List<Cell> alike(Cell cell) {
+    return grid().column(cell.function()).stream()
+        .filter(
+            it ->
+                it.isEstablished()
+                    && it.outcome().equals(cell.outcome())
+                    && it.certain() == cell.certain())
+        .toList();
+  }
+
+  static String whileDown(List<Cell> cells) {
+    return " while "
+        + SharedPhrases.joined(cells.stream().map(Cell::component).distinct().toList(), " or ")
+        + " is down";
+  }
+
+  /** The components whose failure breaks a function's promise to keep working. */
+  List<String> weakPoints(Requirement gap) {
+    if (gap.kind() != Requirement.Kind.FUNCTION_AVAILABILITY) {
+      return List.of();
+    }
+    ImpactAnalysis impact = design().derived(ImpactAnalysis.class, ImpactAnalysis::new);
+    Fault fault =
+        functions().stream()
+            .filter(it -> it.name().equals(gap.subject()))
+            .flatMap(it -> it.onFailure().fault().stream())
+            .findFirst()
+            .orElse(Fault.MEMBER);
+    return grid().column(gap.subject()).stream()
+        .filter(it -> it.says(Outcome.STOPS) || it.says(Outcome.STOPS_IN_PART))
+        .map(Cell::component)
+        .filter(
+            id -> impact.outage(id, fault).filter(it -> it.isKnown() && it.certain()).isPresent())
+        .toList();
   }
 
   /** The greatest risk that an ordinary fault destroys all records of a store or a service. */
   Optional<Risk> totalLoss() {
     return risks().stream()
         .filter(it -> it.damage() == Risk.Damage.ALL_DATA)
-        .filter(it -> it.components().stream().anyMatch(id -> holdsRecords(id) || !isStore(id)))
+        .filter(this::hasRecords)
         .findFirst();
+  }
+
+  boolean hasRecords(Risk risk) {
+    return risk.components().stream().anyMatch(id -> holdsRecords(id) || !isStore(id));
+  }
+
+  /** Whether a component is a database whose data people can do without. */
+  boolean isDisposable(String component) {
+    return !holdsRecords(component)
+        && design()
+            .cluster(component)
+            .filter(it -> it.type() == ComponentType.DATABASE)
+            .isPresent();
   }
 
   /** A gap and the risk behind it are one conclusion for readers. */
   LineId id(Requirement gap) {
-    return riskBehind(gap)
-        .map(it -> LineId.Kind.RISK.of(it.id()))
-        .orElseGet(() -> LineId.Kind.REQUIREMENT.of(EnumSpelling.of(gap.kind()), gap.subject()));
+    return riskBehind(gap).map(it -> LineId.Kind.RISK.of(it.id())).orElseGet(() -> ownId(gap));
   }
 
-  /** The risks for the product, the greatest first. On one host, replicas help against little. */
+  private static LineId ownId(Requirement gap) {
+    return LineId.Kind.REQUIREMENT.of(EnumSpelling.of(gap.kind()), gap.subject());
+  }
+
+  /** The risks for the product, the greatest first. */
   List<Risk> risks() {
-    boolean isOnOneHost = isOnOneHost();
-    return analysis.risks().stream()
-        .filter(Risk::isEstablished)
-        .filter(it -> !(isOnOneHost && it.isOutageOfComponent()))
-        .filter(
-            it ->
-                it.components().isEmpty() || !it.components().stream().allMatch(this::isTelemetry))
-        .toList();
+    return risks;
+  }
+
+  private boolean concernsUsers(Risk risk) {
+    if (!risk.components().isEmpty() && risk.components().stream().allMatch(this::isTelemetry)) {
+      return false;
+    }
+    // On one host, replicas help against little.
+    return !risk.isOutageOfComponent() || (!isOnOneHost() && !affectsNoFunction(risk.component()));
+  }
+
+  private boolean affectsNoFunction(String component) {
+    return grid().functions().stream().anyMatch(UserFunction::isConfirmed)
+        && grid().components().contains(component)
+        && grid().row(component).stream().noneMatch(Cell::isAffected);
   }
 
   Grid grid() {
@@ -307,14 +388,20 @@ final class PageContext {
 
   /** These places, after the definition of the component if the first is only the design record. */
   List<SourceLocation> inFiles(List<SourceLocation> places, String component) {
-    boolean startsInDesignRecord =
-        !places.isEmpty()
-            && review.declared().all().values().stream()
-                .flatMap(it -> it.origin().place().stream())
-                .anyMatch(it -> it.file().equals(places.get(0).file()));
-    return startsInDesignRecord
+    return !places.isEmpty() && isInRecord(places.get(0))
         ? Stream.concat(definition(component).stream(), places.stream()).toList()
         : places;
+  }
+
+  /** The places that are worth a citation: an answer in the design record shows readers nothing. */
+  List<SourceLocation> inCode(List<SourceLocation> places) {
+    return places.stream().filter(it -> !isInRecord(it) && !isForeign(it)).toList();
+  }
+
+  private boolean isInRecord(SourceLocation place) {
+    return review.declared().all().values().stream()
+        .flatMap(it -> it.origin().place().stream())
+        .anyMatch(it -> it.file().equals(place.file()));
   }
 
   /** Where the files of this deployment define a component or shared part. */

@@ -2,8 +2,10 @@ package godmode.templates.page;
 
 import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.PageEdit;
+import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.Sha256;
 import godmode.core.facts.vocabulary.SharedPhrases;
+import godmode.core.judgment.risk.Risk;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -24,6 +26,7 @@ final class PageEdits {
 
   private static final int DIGEST_BYTES = 4;
 
+  private final PageContext context;
   private final DeclaredValues declared;
   private final List<Section> offered;
 
@@ -33,8 +36,9 @@ final class PageEdits {
   /**
    * @param offered all sections, before they are shortened
    */
-  PageEdits(DeclaredValues declared, List<Section> offered) {
-    this.declared = declared;
+  PageEdits(PageContext context, List<Section> offered) {
+    this.context = context;
+    this.declared = context.review().declared();
     this.offered = offered;
     offered.forEach(
         section -> section.lines().forEach(it -> originals.put(it.id().toString(), it)));
@@ -106,9 +110,12 @@ final class PageEdits {
   }
 
   private boolean applies(PageEdit edit) {
+    // A fix that was given before the page was shown has no line to compare.
+    boolean isOnlyFix = edit.text().isEmpty() && edit.digest().isEmpty();
     return edit.hasWords()
         && original(edit.id())
-            .filter(it -> Correction.of(it).takesWords() && digest(it).equals(edit.digest()))
+            .filter(it -> Correction.of(it).takesWords())
+            .filter(it -> isOnlyFix || digest(it).equals(edit.digest()))
             .isPresent();
   }
 
@@ -117,15 +124,38 @@ final class PageEdits {
     if (!applies(edit)) {
       return line;
     }
-    if (Correction.of(line) != Correction.REMARK) {
-      return statement(line.id(), words(edit, section, "corrected"));
+    Correction correction = Correction.of(line);
+    if (correction == Correction.FIX || correction == Correction.REMARK) {
+      return withRemark(withFix(line, edit.fix()), edit.text());
+    }
+    boolean keepsClaim =
+        correction == Correction.RISK_AND_FIX
+            && (edit.text().isEmpty()
+                || original(edit.id()).stream()
+                    .flatMap(it -> it.conclusions().stream())
+                    .anyMatch(it -> it instanceof Risk risk && risk.message().equals(edit.text())));
+    return keepsClaim
+        ? withFix(line, edit.fix())
+        : inOwnWords(line.id(), edit, section, context.inCode(line.places()));
+  }
+
+  private static Line withFix(Line line, String fix) {
+    return line instanceof Statement entry && entry.problem().isPresent() && !fix.isEmpty()
+        ? withCells(
+            line, List.of(joined(List.of(entry.problem().get(), styled("", sentence(fix))))))
+        : line;
+  }
+
+  private static Line withRemark(Line line, String remark) {
+    if (remark.isEmpty()) {
+      return line;
     }
     List<Text> cells = new ArrayList<>(line.cells());
-    cells.add(
-        joined(
-            List.of(
-                cells.remove(cells.size() - 1),
-                styled("*", "(Maintainers: " + edit.text() + ")"))));
+    cells.add(joined(List.of(cells.remove(cells.size() - 1), styled("*", sentence(remark)))));
+    return withCells(line, cells);
+  }
+
+  private static Line withCells(Line line, List<Text> cells) {
     return line instanceof Statement statement
         ? new Statement(line.id(), statement.conclusions(), line.places(), cells)
         : new Question(line.id(), line.places(), cells);
@@ -134,10 +164,11 @@ final class PageEdits {
   private Stream<Line> ownRisks(Section.Kind section, boolean leads) {
     return PageEdit.allOf(declared, PageEdit.RISKS).stream()
         .filter(it -> it.leads() == leads)
-        .map(it -> statement(LineId.Kind.OWN_RISK.of(it.id()), words(it, section, "added")));
+        .map(it -> inOwnWords(LineId.Kind.OWN_RISK.of(it.id()), it, section, List.of()));
   }
 
-  private static Text words(PageEdit edit, Section.Kind section, String verb) {
+  private Line inOwnWords(
+      LineId id, PageEdit edit, Section.Kind section, List<SourceLocation> places) {
     List<Text> parts = new ArrayList<>();
     boolean isFix = section == Section.Kind.FIXES;
     // Emphasis also keeps words such as "1. first" from starting a list.
@@ -145,13 +176,16 @@ final class PageEdits {
         styled(
             isFix || section == Section.Kind.LEAD ? "**" : "*",
             sentence(edit.text().isEmpty() ? edit.fix() : edit.text())));
+    if (isFix && !places.isEmpty()) {
+      parts.add(context.sentence(places).text("(").place().text(")").cell());
+    }
     if (isFix && !edit.text().isEmpty() && !edit.fix().isEmpty()) {
       parts.add(styled("", sentence(edit.fix())));
     }
-    parts.add(styled("*", "(" + verb + " by the maintainers)"));
-    return joined(parts);
+    return statement(id, joined(parts));
   }
 
+  /** Readers must know of an agent's strikes. The rest only concerns whoever edits the page. */
   private Optional<Line> note() {
     List<LineId> struck = originals.values().stream().map(Line::id).filter(this::isStruck).toList();
     long byAgent = struck.stream().filter(this::isStruckByAgent).count();
@@ -162,15 +196,15 @@ final class PageEdits {
                 counted(outdated().size(), "correction", "whose subject has changed since"))
             .flatMap(Optional::stream)
             .toList();
-    return counts.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            statement(
-                NOTE,
-                Text.of(
-                    "This page leaves out "
-                        + SharedPhrases.joined(counts, " and ")
-                        + "; see the design record.")));
+    if (counts.isEmpty()) {
+      return Optional.empty();
+    }
+    String note =
+        "This page leaves out "
+            + SharedPhrases.joined(counts, " and ")
+            + "; see the design record.";
+    return Optional.of(
+        statement(NOTE, byAgent > 0 ? Text.of(note) : new Text("<!-- " + note + " -->", note)));
   }
 
   private static Optional<String> counted(long count, String noun, String clause) {

@@ -55,7 +55,9 @@ final class PairTable {
   private Statement headline(Pair pair) {
     String difference = context.capitalized(PairWords.harm(pair));
     return sentence(pair, pair.canDisagree())
+        .marking(pair.harm().isPresent() ? List.of() : context.components())
         .bold(pair.harm().map(it -> Sentence.ended(context.capitalized(it))).orElse(difference))
+        .marking(context.components())
         .prose(
             (pair.harm().isPresent() ? " " + difference : "")
                 + PairWords.cause(pair)
@@ -84,10 +86,6 @@ final class PairTable {
             it ->
                 sentence(it.get(0), it.get(0).exists())
                     .prose(PairWords.question(it.stream().limit(GUESSES_NAMED).toList()))
-                    .text(
-                        it.size() > GUESSES_NAMED
-                            ? " The interview asks about " + (it.size() - GUESSES_NAMED) + " more."
-                            : "")
                     .asks(id(it.get(0))));
   }
 
@@ -138,7 +136,7 @@ final class PairTable {
     if (pair.isUnmet()) {
       return context.sentence(List.of()).text("required, ").bold("not met").cell();
     }
-    String required = pair.canDisagree().says(false) ? "required, met" : "required, not verified";
+    String required = pair.canDisagree().says(false) ? "required, met" : "required, status unknown";
     return Text.of(
         pair.mayDisagree().map(may -> may ? "not required" : required).orElse("not decided"));
   }
@@ -152,7 +150,14 @@ final class PairTable {
     // The original may be a store that the files do not show.
     Pair.Copies copies = pair.copies();
     String defined = context.definition(copies.first()).isEmpty() ? copies.last() : copies.first();
-    return context.sentence(answer.evidence(), defined).marking(context.components());
+    return context
+        .sentence(answer.evidence(), defined)
+        .marking(context.components())
+        .quoting(wordsOfPeople(pair));
+  }
+
+  static List<String> wordsOfPeople(Pair pair) {
+    return Stream.concat(pair.fact().stream(), PairWords.note(pair).stream()).toList();
   }
 
   private static LineId id(Pair pair) {

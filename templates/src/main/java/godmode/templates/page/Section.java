@@ -21,7 +21,7 @@ public record Section(Kind kind, List<String> heads, List<Line> lines) {
 
   /** The parts in the order of the page. */
   public enum Kind {
-    LEAD("Lasting harm", 2),
+    LEAD("Opening", 2),
     SCOPE("Scope"),
     DIAGRAM("Diagram"),
     OUTAGES("What fails and what still works"),
@@ -29,6 +29,7 @@ public record Section(Kind kind, List<String> heads, List<Line> lines) {
     FIXES("Fix, in this order", 5),
     DECISIONS("Required and accepted"),
     QUESTIONS("Open questions", 3),
+    DISAGREEMENTS("Where the sources disagree"),
     CLOSING("Closing note");
 
     private final String title;

@@ -6,6 +6,7 @@ import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.templates.UntrustedTextEscaper;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -33,6 +34,8 @@ final class Sentence {
   private final StringBuilder plain = new StringBuilder();
   private final StringBuilder markdown = new StringBuilder();
   private Collection<String> componentsShownAsCode = List.of();
+  private List<String> phrasesOfPeople = List.of();
+  private Optional<Text> problem = Optional.empty();
 
   /**
    * @param pathToRoot the relative path from the page to the reviewed directory
@@ -75,10 +78,31 @@ final class Sentence {
     return this;
   }
 
+  /** In these phrases, a word such as "review" is no component, even if one has that name. */
+  Sentence quoting(List<String> phrases) {
+    phrasesOfPeople = phrases;
+    return this;
+  }
+
+  private boolean isQuoted(String text, MatchResult word) {
+    return phrasesOfPeople.stream()
+        .anyMatch(
+            phrase -> {
+              int start = text.lastIndexOf(phrase, word.start());
+              return start >= 0 && start + phrase.length() >= word.end();
+            });
+  }
+
+  /** Ends the description of a problem. What follows is its fix, which people can reword. */
+  Sentence thenFix() {
+    problem = Optional.of(text(".").cell());
+    return text(" ");
+  }
+
   private void appendMarkingComponents(String text) {
     int start = 0;
     for (MatchResult word : WORD.matcher(text).results().toList()) {
-      if (componentsShownAsCode.contains(word.group())) {
+      if (componentsShownAsCode.contains(word.group()) && !isQuoted(text, word)) {
         textIfNotEmpty(text.substring(start, word.start())).code(word.group());
         start = word.end();
       }
@@ -155,10 +179,14 @@ final class Sentence {
     return places.isEmpty() ? this : text(" (").place().text(")");
   }
 
-  /** Adds a link such as {@code compose.yaml:12} to the first piece of evidence. */
+  /**
+   * Adds a link such as {@code db/deployment.yaml:12} to the first piece of evidence. The folder
+   * tells apart the many files that have the same name.
+   */
   Sentence place() {
     SourceLocation place = places.get(0);
-    return linked(place.file().substring(place.file().lastIndexOf('/') + 1) + ":" + place.line());
+    int folderStart = place.file().lastIndexOf('/', place.file().lastIndexOf('/') - 1) + 1;
+    return linked(place.file().substring(folderStart) + ":" + place.line());
   }
 
   Text cell() {
@@ -166,7 +194,7 @@ final class Sentence {
   }
 
   Statement states(LineId id, Conclusion... conclusions) {
-    return new Statement(id, List.of(conclusions), places, List.of(cell()));
+    return new Statement(id, List.of(conclusions), places, List.of(cell()), problem);
   }
 
   Question asks(LineId id) {

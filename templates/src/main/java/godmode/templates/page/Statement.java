@@ -3,17 +3,20 @@ package godmode.templates.page;
 import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.fact.SourceLocation;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A line that states something. It cannot be made from a guess.
  *
  * @param conclusions all that it states; a row has one for each cell that is not a question mark
+ * @param problem the words before the fix; empty unless the line is an entry of the list of fixes
  */
 public record Statement(
     LineId id,
     List<? extends Conclusion> conclusions,
     List<SourceLocation> places,
-    List<Text> cells)
+    List<Text> cells,
+    Optional<Text> problem)
     implements Line {
   public Statement {
     if (conclusions.isEmpty() || !conclusions.stream().allMatch(Conclusion::isEstablished)) {
@@ -22,5 +25,13 @@ public record Statement(
     conclusions = List.copyOf(conclusions);
     places = List.copyOf(places);
     cells = List.copyOf(cells);
+  }
+
+  public Statement(
+      LineId id,
+      List<? extends Conclusion> conclusions,
+      List<SourceLocation> places,
+      List<Text> cells) {
+    this(id, conclusions, places, cells, Optional.empty());
   }
 }

@@ -5,7 +5,7 @@ import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.review.Review;
 import godmode.templates.RequirementRow;
-import godmode.templates.failures.ShownSystem;
+import godmode.templates.page.Page;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -43,7 +43,8 @@ public final class CapEnding {
   }
 
   private static String nextStep(Review review, List<RequirementRow> rows, ReportRequest request) {
-    return change(rows, it -> it.isStated() && it.first().status().isGap())
+    return Page.firstFix(review)
+        .or(() -> change(rows, it -> it.isStated() && it.first().status().isGap()))
         .or(() -> change(rows, it -> it.first().status().isGap()))
         .or(
             () ->
@@ -55,16 +56,6 @@ public final class CapEnding {
                     .exit()
                     .filter(it -> it.code() == 1)
                     .map(unused -> "Fix the findings that 'godmode check' lists."))
-        .or(
-            () ->
-                ShownSystem.ofInterview(review).analysis().risks().stream()
-                    .findFirst()
-                    .map(
-                        it ->
-                            "Fix the greatest risk. "
-                                + it.message()
-                                + ". "
-                                + it.fix().firstSentence()))
         .orElse("Run 'godmode init', so that CI checks every change.");
   }
 

@@ -66,12 +66,22 @@ final class RequirementText {
           "  " + status.word(),
           TEXT_COLUMN,
           WrappingTextBuilder.Paint.NONE,
-          row.need() + (row.isStated() ? "" : " [" + row.source().words() + "]"));
+          row.need() + (row.isStated() ? "" : " [" + row.source().words() + "]") + limit(row));
     }
     if (listed.size() > rowsMax) {
       text.paragraph(text.ink()::faint, 2, "'godmode distributed --cap --no-input' lists all.");
     }
     text.blank();
+  }
+
+  /** What is missing for a status, or how far a promise to lose nothing was checked. */
+  private static String limit(RequirementRow row) {
+    Requirement first = row.first();
+    boolean isSettled =
+        first.status().isGap()
+            || (first.status() == Requirement.Status.MET
+                && first.kind() != Requirement.Kind.FUNCTION_LOSS);
+    return isSettled ? "" : ". " + row.have();
   }
 
   private static String tally(List<RequirementRow> rows) {

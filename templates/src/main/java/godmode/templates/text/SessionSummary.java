@@ -80,6 +80,12 @@ public final class SessionSummary {
             + "/"
             + headline.applicable()
             + " checks)");
+    if (request.isCapOnly() && review.verdict() != Verdict.SOUND) {
+      text.paragraph(
+          text.ink()::faint,
+          2,
+          "This grades a full review, with topics that --cap does not ask about.");
+    }
     if (!request.artifacts().isEmpty()) {
       field(text, "Artifacts: " + String.join(", ", folderSummaries(request.artifacts())));
     }
@@ -88,6 +94,9 @@ public final class SessionSummary {
     // proposal.
     if (!hasValue(headline.consistency())) {
       proposals.remove("consistency");
+    }
+    if (SystemTradeOff.of(review).isPresent()) {
+      proposals.remove("CAP choice");
     }
     if (!proposals.isEmpty()) {
       text.paragraph(
@@ -218,13 +227,25 @@ public final class SessionSummary {
     if (table.cap().filter(it -> !it.equals(cap)).isPresent()) {
       return " (today: " + table.cap().orElseThrow() + ")";
     }
-    return table.cap().isPresent() && table.unknown() > 0
-        ? " (unknown for " + ValueFormat.count(table.unknown(), "pair") + ")"
-        : "";
+    if (table.inconsistent() > 0) {
+      return " ("
+          + ValueFormat.count(table.inconsistent(), "pair")
+          + " can fail requests and still disagree for good)";
+    }
+    if (table.unknown() == 0 || (table.cap().isEmpty() && !cap.equals(ReviewHeadline.UNKNOWN))) {
+      return "";
+    }
+    return (table.cap().isPresent() ? " (unknown for " : " (answers are missing for ")
+        + ValueFormat.count(table.unknown(), "pair")
+        + ")";
   }
 
   /** Returns the CAP choice, or the reason why there is none. */
   private static String choice(String cap, Review review) {
+    if (cap.equals(ReviewHeadline.UNKNOWN)
+        && SystemTradeOff.ofPairs(review.shownDesign()).inconsistent() > 0) {
+      return "neither";
+    }
     if (!cap.equals(ReviewHeadline.NONE)) {
       return cap;
     }

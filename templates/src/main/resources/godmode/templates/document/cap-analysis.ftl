@@ -34,11 +34,15 @@ A solid arrow without a label means "is configured to use".<#if it.hasDashedArro
 <#if kind == "FIXES">${line?counter}.<#else>-</#if> ${line?no_esc}
 </#list>
 </#if>
-<#if kind == "PAIRS" && rows?has_content>
+<#assign table = rows?join("") legend = []>
+<#if table?contains("(A)") || table?contains("(A and C)")><#assign legend += ["A: stays available with one copy."]></#if>
+<#if table?contains("(C)") || table?contains("(A and C)")><#assign legend += ["C: refuses or waits, to keep the copies consistent."]></#if>
+<#if table?contains("(L)")><#assign legend += ["L: answers early, for low latency."]></#if>
+<#if kind == "PAIRS" && legend?has_content>
 
-A: stays available with one copy. C: refuses or waits, to keep the copies consistent. L: answers early, for low latency.
+${legend?join(" ")}
 </#if>
-<#if kind == "OUTAGES" && rows?join("")?contains("| ?")>
+<#if kind == "OUTAGES" && table?contains("| ?")>
 
 A question mark means that the effect is not known.
 </#if>

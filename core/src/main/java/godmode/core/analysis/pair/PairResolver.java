@@ -114,22 +114,15 @@ record PairResolver(Design design, Proposal proposal, Optional<DeclaredPair> ent
         .orElse(found);
   }
 
+  /** Only a goal, since the mechanism by which the copies come to differ is not known. */
   private static String advice(Pair.Copies copies) {
     return switch (copies.kind()) {
       case REPLICAS ->
           "Confirm a write to "
               + copies.first()
               + " only when the member that would take over has it. Writes then wait while too few members are up.";
-      case CACHE ->
-          "Give what "
-              + copies.last()
-              + " copies from "
-              + copies.first()
-              + " a time to live, and leave its other keys alone.";
-      default ->
-          "Record each pending update in "
-              + copies.first()
-              + " together with the change, make it safe to repeat, and retry it until it is done.";
+      case CACHE -> "Make sure that a stale copy in " + copies.last() + " is removed or expires.";
+      default -> "Detect each change that reaches only one of them, and complete or undo it.";
     };
   }
 }

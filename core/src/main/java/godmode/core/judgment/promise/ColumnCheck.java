@@ -5,6 +5,7 @@ import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
+import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,24 +26,24 @@ final class ColumnCheck {
 
   /** The outages in which accepted work is known to be lost. */
   Stream<Provision> losses(Predicate<Cell> counts) {
-    return saying(Outcome.LOSES_WORK)
-        .filter(counts)
-        .map(
-            it ->
-                Provision.gap(
-                    it.certain(),
-                    "It "
-                        + (it.certain() ? "can" : "may")
-                        + " lose work while "
-                        + it.component()
-                        + " is down.",
-                    Fix.needsDecision(
-                        "Keep the work in an outbox or a durable queue until "
-                            + it.component()
-                            + " has taken it, or refuse it while "
-                            + it.component()
-                            + " is down."),
-                    it.evidence()));
+    return saying(Outcome.LOSES_WORK).filter(counts).map(this::loss);
+  }
+
+  /** A cell does not say how the work is lost, so the fix is only a goal, for all such cells. */
+  private Provision loss(Cell cell) {
+    String outage =
+        SharedPhrases.joined(
+                saying(Outcome.LOSES_WORK)
+                    .filter(it -> it.certain() == cell.certain())
+                    .map(Cell::component)
+                    .toList(),
+                " or ")
+            + " is down";
+    return Provision.gap(
+        cell.certain(),
+        "It " + (cell.certain() ? "can" : "may") + " lose work while " + outage + ".",
+        Fix.needsDecision("Keep the work that fails while " + outage + ", and try it again later."),
+        cell.evidence());
   }
 
   Optional<Provision> wrongAnswer() {

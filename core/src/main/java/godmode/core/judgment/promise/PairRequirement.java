@@ -44,7 +44,7 @@ public final class PairRequirement {
             entry.id(),
             design.environment(),
             today.status(),
-            "end every difference between its copies",
+            "always become consistent again",
             today.have(),
             today.change(),
             DeclaredPair.Field.MAY_DISAGREE.path(entry.id()),

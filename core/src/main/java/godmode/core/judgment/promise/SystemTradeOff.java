@@ -4,7 +4,9 @@ import godmode.core.analysis.consistency.DataClassGuarantee;
 import godmode.core.analysis.consistency.SystemConsistency;
 import godmode.core.analysis.pair.Pair;
 import godmode.core.analysis.pair.Pairs;
+import godmode.core.assembly.design.DecisionOrigin;
 import godmode.core.assembly.design.Design;
+import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.assembly.design.FunctionPromise.WhenUnreachable;
 import godmode.core.assembly.design.Pacelc;
 import godmode.core.judgment.review.Review;
@@ -18,8 +20,10 @@ import java.util.stream.Stream;
  * The table of the facts that the main deployment keeps twice, as CAP choices and PACELC classes.
  *
  * @param unknown how many pairs have no established choice
+ * @param inconsistent how many of those refuse work, and can still disagree for good
  */
-public record SystemTradeOff(Set<WhenUnreachable> choices, Set<Pacelc> classes, int unknown) {
+public record SystemTradeOff(
+    Set<WhenUnreachable> choices, Set<Pacelc> classes, int unknown, int inconsistent) {
 
   public SystemTradeOff {
     choices = Set.copyOf(choices);
@@ -36,35 +40,45 @@ public record SystemTradeOff(Set<WhenUnreachable> choices, Set<Pacelc> classes, 
     }
     Design design = review.shownDesign();
     SystemTradeOff table = ofPairs(design);
-    if (!design.pairs().isEmpty() && !table.choices.isEmpty()) {
+    if (!design.pairs().isEmpty() && (!table.choices.isEmpty() || table.inconsistent > 0)) {
       return Optional.of(table);
     }
-    Set<WhenUnreachable> promised =
-        design.functions().stream()
-            .flatMap(it -> it.promise().unreachable().stream())
-            .collect(Collectors.toSet());
+    boolean hasPromises =
+        design.functions().stream().anyMatch(it -> it.promise().unreachable().isPresent());
+    // Beside named functions, a proposal that was only accepted does not overrule their table.
     boolean isDecidedForData =
         consistency.data().stream()
             .anyMatch(
                 it ->
-                    it.cap().isPresent()
-                        || (design.functions().isEmpty() && !it.partition().isEmpty()));
+                    design.functions().isEmpty()
+                        ? it.cap().isPresent() || !it.partition().isEmpty()
+                        : it.cap().isPresent() && !isProposed(review, it));
     boolean isOpenForData =
-        promised.isEmpty() && !consistency.data().stream().allMatch(DataClassGuarantee::isSingle);
-    if (isDecidedForData || isOpenForData) {
-      return Optional.empty();
-    }
-    // What people require of functions stands in while the table shows no choice.
-    return Optional.of(
-        table.choices.isEmpty() ? new SystemTradeOff(promised, Set.of(), table.unknown) : table);
+        !hasPromises && !consistency.data().stream().allMatch(DataClassGuarantee::isSingle);
+    return isDecidedForData || isOpenForData ? Optional.empty() : Optional.of(table);
+  }
+
+  private static boolean isProposed(Review review, DataClassGuarantee data) {
+    return DecisionOrigin.of(review.declared(), DesignRecordKey.of("data.*.partition", data.data()))
+        == DecisionOrigin.PROPOSAL;
   }
 
   public static SystemTradeOff ofPairs(Design design) {
     List<Pair> candidates = Pairs.of(design).candidates();
+    int inconsistent =
+        (int)
+            candidates.stream()
+                .filter(it -> it.isEstablished() && it.cutOff().isEstablished())
+                .filter(it -> !it.isCapChoice() && it.canDisagree().says(true))
+                .count();
     List<Pair> stated =
         candidates.stream()
             .filter(it -> it.isEstablished() && it.cutOff().isEstablished() && it.isCapChoice())
             .toList();
+    // One consistent pair does not make a system CP whose other copies can disagree for good.
+    if (inconsistent > 0 && stated.stream().allMatch(it -> it.cutOff().says(Pair.CutOff.REFUSES))) {
+      return new SystemTradeOff(Set.of(), Set.of(), candidates.size(), inconsistent);
+    }
     return new SystemTradeOff(
         stated.stream().flatMap(SystemTradeOff::choicesOf).collect(Collectors.toSet()),
         stated.stream()
@@ -78,7 +92,8 @@ public record SystemTradeOff(Set<WhenUnreachable> choices, Set<Pacelc> classes, 
                                     it == WhenUnreachable.REFUSE,
                                     pair.normally().says(Pair.Normally.WAITS))))
             .collect(Collectors.toSet()),
-        candidates.size() - stated.size());
+        candidates.size() - stated.size(),
+        inconsistent);
   }
 
   private static Stream<WhenUnreachable> choicesOf(Pair pair) {

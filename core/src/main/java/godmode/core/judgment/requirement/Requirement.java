@@ -130,7 +130,7 @@ public record Requirement(
   /** The subject in a sentence. The name of a function is a phrase, so it is in quotes. */
   public String label() {
     if (kind == Kind.AGREEMENT) {
-      return "the pair \"" + subject + '"';
+      return "the data in " + subject;
     }
     return kind.isOfFunction() ? '"' + subject + '"' : subject;
   }

@@ -1,6 +1,7 @@
 package godmode.core.judgment.risk;
 
 import godmode.core.analysis.dependency.MessagePath;
+import godmode.core.analysis.failure.Cause;
 import godmode.core.analysis.failure.FailureModel;
 import godmode.core.analysis.failure.FailureOutcome;
 import godmode.core.analysis.failure.FaultWords;
@@ -16,6 +17,7 @@ import godmode.core.analysis.role.JobQueues;
 import godmode.core.analysis.role.StoreRole;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.Design;
+import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.Certainty;
 import java.util.List;
 import java.util.Map;
@@ -118,10 +120,22 @@ final class DataLossRisks {
         };
   }
 
+  /** Whoever sees a volume in the file would not believe that none holds the data. */
+  private static Optional<String> misplacedVolume(StoreAnalysis store, FailureOutcome outcome) {
+    return store
+        .subject()
+        .fact(Attributes.MISPLACED_VOLUME)
+        .value()
+        // For an operator's resource, the fact holds the name of a claim.
+        .filter(it -> it.startsWith("/") && outcome.causes().contains(Cause.VOLATILE_STORAGE));
+  }
+
   private Risk risk(StoreAnalysis store, FailureOutcome outcome, Optional<JobQueues.Sign> queue) {
     Lost lost = lost(store.component(), outcome.loss(), queue.isPresent());
     FaultWords fault = FaultWords.of(outcome.fault());
-    String because = outcome.because() + queue.map(it -> " (" + it.because() + ")").orElse("");
+    Optional<String> wrongPath = misplacedVolume(store, outcome);
+    String because =
+        wrongPath.isPresent() ? "its volume is mounted at the wrong path" : outcome.because();
     Fix fix = Remedies.durability(design, store, outcome);
     return new Risk(
         (outcome.loss() == Loss.ALL ? RiskCause.Kind.DATA_LOSS : RiskCause.Kind.LOST_WRITES)
@@ -130,7 +144,9 @@ final class DataLossRisks {
         lost.damage,
         Risk.Trigger.of(outcome.fault()),
         new StoreOutcome(store.subject(), outcome).certainty(),
-        new RiskText(fault.opening() + ", " + store.component() + " " + lost.phrase, because)
+        new RiskText(
+                fault.opening() + ", " + store.component() + " " + lost.phrase,
+                because + wrongPath.map(it -> ", " + it).orElse(""))
             .orOfSeveral(
                 "Each of %s %s if %s"
                     .formatted(RiskText.NAMES, lost.phrase, fault.condition(store)),

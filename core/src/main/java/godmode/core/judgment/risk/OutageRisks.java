@@ -221,7 +221,9 @@ final class OutageRisks {
     RiskText text =
         new RiskText(
             fault.opening() + ", " + consequence(weakness),
-            graph.part(id).isEmpty() ? because : ImpactWords.naming(id, because));
+            graph.part(id).filter(it -> !it.purpose().isEmpty()).isEmpty()
+                ? because
+                : ImpactWords.naming(id, because));
     return weakness.runsOnce()
         ? text.orOfSeveral(
             RiskText.NAMES + " run once, so each " + weakness.stops() + " if its node fails",

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** The risks that follow from missing backups and from unprotected stores. */
 final class RecoveryRisks {
 
-  private static final int NAMED_MAX = 3;
+  private static final int NAMED_MAX = 8;
 
   private final Design design;
   private final RecoveryFixes fixes;

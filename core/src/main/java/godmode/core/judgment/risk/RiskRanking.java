@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -58,9 +59,9 @@ final class RiskRanking {
   }
 
   /** One entry for each cause among the selected rows of the table. */
-  List<Risk> entries(Predicate<Risk> isSelected) {
+  List<Risk> entries(Predicate<Risk> isSelected, SharedRisks wording) {
     return Grouping.by(table.stream().filter(isSelected), this::entry)
-        .map(it -> SharedRisks.join(it, isOutageOfService(it.get(0))))
+        .map(it -> wording.join(it, isOutageOfService(it.get(0))))
         .toList();
   }
 
@@ -126,8 +127,16 @@ final class RiskRanking {
       computed.addAll(RestartRisks.of(design, system.analysis(), importance));
     }
     return findings.mergedWith(computed, importance).stream()
+        .filter(it -> !it.is(RiskCause.Kind.OUTAGE) || !mayBeDown(it.component()))
         .map(it -> needsGuessedProduct(it) ? it.asGuess() : it)
         .toList();
+  }
+
+  private boolean mayBeDown(String store) {
+    return design
+        .cluster(store)
+        .flatMap(it -> it.fact(Attributes.SURVIVES).value())
+        .equals(Optional.of(0));
   }
 
   /**

@@ -3,24 +3,34 @@ package godmode.core.judgment.risk;
 import godmode.core.analysis.remedy.Fix;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.vocabulary.Grouping;
+import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.wording.ImpactWords;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Joins the risks that have one cause into an entry whose message and fix fit all their components.
  */
 final class SharedRisks {
+  static final SharedRisks BRIEF = new SharedRisks(/* isBrief= */ true);
+  static final SharedRisks IN_FULL = new SharedRisks(/* isBrief= */ false);
+
   /** Changes that would make an action longer than this go to the steps. */
   private static final int ACTION_LENGTH_MAX = 160;
 
-  private SharedRisks() {}
+  /** Whether a screen has to hold the entry, so that it cannot name every component. */
+  private final boolean isBrief;
+
+  private SharedRisks(boolean isBrief) {
+    this.isBrief = isBrief;
+  }
 
   /** The first risk gives the entry its id and its rank. */
-  static Risk join(List<Risk> risks, boolean isOutageOfServices) {
+  Risk join(List<Risk> risks, boolean isOutageOfServices) {
     Risk first = risks.get(0);
     if (risks.size() == 1) {
       return first;
@@ -37,7 +47,7 @@ final class SharedRisks {
         all(risks, Risk::findings));
   }
 
-  private static RiskText text(List<Risk> risks) {
+  private RiskText text(List<Risk> risks) {
     RiskText first = risks.get(0).text();
     List<RiskText> shared = all(risks, it -> it.text().ofSeveral().stream().toList());
     if (first.ofSeveral().isEmpty()) {
@@ -47,16 +57,25 @@ final class SharedRisks {
           all(risks.subList(1, risks.size()), Risk::components),
           Optional.empty());
     }
-    String cause = shared.get(0).cause();
     return new RiskText(
         shared.get(0).headline().replace(RiskText.NAMES, names(risks)),
-        shared.size() == 1 || cause.isEmpty()
-            ? cause
-            : "in the case of " + risks.get(0).component() + ", " + cause);
+        shared.size() == 1 ? sharedCause(risks.get(0)) : causes(risks));
+  }
+
+  private String causes(List<Risk> risks) {
+    return Grouping.by(risks.stream(), SharedRisks::sharedCause)
+        .limit(isBrief ? 1 : risks.size())
+        .filter(it -> !sharedCause(it.get(0)).isEmpty())
+        .map(it -> sharedCause(it.get(0)) + " (for " + names(it) + ")")
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String sharedCause(Risk risk) {
+    return risk.text().ofSeveral().orElse(risk.text()).cause();
   }
 
   /** Whether a service can run twice differs, so each one's own condition becomes a step. */
-  private static Fix fixOfServices(List<Risk> risks) {
+  private Fix fixOfServices(List<Risk> risks) {
     Fix first = risks.get(0).fix();
     boolean addsReplicas =
         first.changes().stream().anyMatch(it -> it.attribute().equals(Attributes.MEMBERS));
@@ -75,14 +94,14 @@ final class SharedRisks {
         steps);
   }
 
-  private static Fix fix(List<Risk> risks) {
+  private Fix fix(List<Risk> risks) {
     List<String> actions = addressed(risks, fix -> List.of(fix.action()));
     List<List<Risk>> alike = Grouping.by(risks.stream(), it -> it.fix().action()).toList();
     List<String> steps = new ArrayList<>();
     String action;
     if (alike.size() == 1) {
       action = actions.get(0);
-    } else if (String.join(" ", actions).length() <= ACTION_LENGTH_MAX) {
+    } else if (!isBrief || String.join(" ", actions).length() <= ACTION_LENGTH_MAX) {
       action = String.join(" ", alike.stream().map(it -> actionFor(it, "")).toList());
     } else {
       action = actionFor(alike.get(0), "; the details differ for the rest");
@@ -92,7 +111,7 @@ final class SharedRisks {
     return fix(risks, action, steps);
   }
 
-  private static Fix fix(List<Risk> risks, String action, List<String> steps) {
+  private Fix fix(List<Risk> risks, String action, List<String> steps) {
     Fix.Applicability strictest =
         Collections.max(all(risks, it -> List.of(it.fix().applicability())));
     return new Fix(
@@ -107,7 +126,7 @@ final class SharedRisks {
   }
 
   /** The common action of these risks, whose first sentence says for whom it is. */
-  private static String actionFor(List<Risk> risks, String remark) {
+  private String actionFor(List<Risk> risks, String remark) {
     Fix fix = risks.get(0).fix();
     String first = fix.firstSentence();
     return "%s (for %s%s).%s"
@@ -119,7 +138,7 @@ final class SharedRisks {
   }
 
   /** Says each piece of advice once, and for whom it is unless it is for all. */
-  private static List<String> addressed(List<Risk> risks, Function<Fix, List<String>> advice) {
+  private List<String> addressed(List<Risk> risks, Function<Fix, List<String>> advice) {
     List<List<Risk>> byAdvice = Grouping.by(risks.stream(), it -> advice.apply(it.fix())).toList();
     return byAdvice.size() == 1
         ? advice.apply(risks.get(0).fix())
@@ -129,8 +148,9 @@ final class SharedRisks {
             .toList();
   }
 
-  private static String names(List<Risk> risks) {
-    return ImpactWords.names(all(risks, Risk::components));
+  private String names(List<Risk> risks) {
+    List<String> names = all(risks, Risk::components);
+    return isBrief ? ImpactWords.names(names) : SharedPhrases.list(names);
   }
 
   private static <T> List<T> all(List<Risk> risks, Function<Risk, List<T>> part) {

@@ -24,6 +24,7 @@ import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.judgment.review.Review;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,9 +173,14 @@ public final class SystemAnalysis {
   /** The established risks, and then those that rest on a guess. */
   public List<Risk> risksAndGuesses() {
     if (risks == null) {
-      risks = ranking().entries(risk -> true);
+      risks = ranking().entries(risk -> true, SharedRisks.BRIEF);
     }
     return risks;
+  }
+
+  /** The selected established risks, in words that name every component and its own change. */
+  public List<Risk> risksInFull(Predicate<Risk> isSelected) {
+    return ranking().entries(isSelected.and(Risk::isEstablished), SharedRisks.IN_FULL);
   }
 
   /** The established risks before those with one cause are joined, each with its own fix. */

@@ -102,7 +102,8 @@ public record SystemChanges(
             .flatMap(it -> it.ranking().table().stream())
             .flatMap(Key::of)
             .collect(Collectors.toSet());
-    List<Risk> newRisks = now.ranking().entries(it -> !Key.of(it).allMatch(known::contains));
+    List<Risk> newRisks =
+        now.ranking().entries(it -> !Key.of(it).allMatch(known::contains), SharedRisks.BRIEF);
     List<Sentence> sentences =
         before.stream()
             .flatMap(

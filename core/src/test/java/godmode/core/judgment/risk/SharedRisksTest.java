@@ -28,7 +28,7 @@ class SharedRisksTest {
   }
 
   private static Risk join(Risk... risks) {
-    return SharedRisks.join(List.of(risks), false);
+    return SharedRisks.BRIEF.join(List.of(risks), false);
   }
 
   @Test
@@ -65,7 +65,7 @@ class SharedRisksTest {
   void a_reason_of_one_component_is_not_claimed_for_all() {
     assertThat(
             join(risk("a", "it has no volume", MOUNT), risk("b", "it uses tmpfs", MOUNT)).message())
-        .isEqualTo("Each of a and b loses its data: in the case of a, it has no volume");
+        .isEqualTo("Each of a and b loses its data: it has no volume (for a)");
   }
 
   @Test
@@ -94,7 +94,9 @@ class SharedRisksTest {
     Fix conditional = Fix.needsDecision("Run 2 of b, after moving its scheduler.");
 
     Fix fix =
-        SharedRisks.join(List.of(risk("a", "", plain), risk("b", "", conditional)), true).fix();
+        SharedRisks.BRIEF
+            .join(List.of(risk("a", "", plain), risk("b", "", conditional)), true)
+            .fix();
 
     assertThat(fix.applicability()).isEqualTo(Fix.Applicability.NEEDS_DECISION);
     assertThat(fix.steps()).containsExactly(conditional.action());
