@@ -33,7 +33,7 @@ alias "AWS::ApiGateway::Resource" {
 # SSH and remote desktop lead administrators to a machine, and do not show that it serves users.
 wiring "aws_lb_listener" {
   when    = !is_internal
-  entries = [{ name = known(port) ? "${balancer_name}:${port}" : balancer_name, to = or(default_action, default_actions), services_only = known(port) ? contains(["22", "3389"], tostring(port)) : false }]
+  entries = [{ name = known(port) ? "${balancer_name}:${port}" : balancer_name, unique = true, to = or(default_action, default_actions), services_only = known(port) ? contains(["22", "3389"], tostring(port)) : false }]
 }
 
 wiring "aws_lb_listener_rule" "aws_alb_listener_rule" "AWS::ElasticLoadBalancingV2::ListenerRule" {

@@ -77,6 +77,18 @@ class FirstScreenRunTest {
   }
 
   @Test
+  void a_missing_backup_names_no_unrelated_input() throws Exception {
+    Repository shop =
+        new Repository(folder)
+            .with("compose.yaml", COMPOSE)
+            .with("dns/main.tf", "module \"dns\" { source = \"../gone\" }\n");
+
+    assertThat(shop.command("failures").out())
+        .containsIgnoringWhitespaces("was found in this repository")
+        .doesNotContain("unread input such as");
+  }
+
+  @Test
   void data_is_not_called_deleted_while_it_is_unknown_whether_its_backups_remain()
       throws Exception {
     Repository shop =

@@ -8,6 +8,7 @@ import godmode.detectors.app.modules.Modules;
 import godmode.detectors.deploy.common.ReadinessProbe;
 import godmode.detectors.deploy.common.UnitGroups;
 import godmode.detectors.deploy.unit.DeployedUnit;
+import godmode.detectors.deploy.unit.UnitGroup;
 import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
 import godmode.handlers.trace.Arguments;
@@ -105,10 +106,10 @@ final class Applications {
           // A Go module with several main packages is one application for each of them.
           Map<String, Application> programs = GoPrograms.of(application, repository);
           if (programs.size() > 1) {
-            programs.forEach((name, program) -> addStartedByHand(program, name));
+            programs.forEach((name, program) -> addStartedByHand(program, name, programs.keySet()));
             applications.addAll(programs.values());
           } else {
-            addStartedByHand(application, moduleName(application));
+            addStartedByHand(application, moduleName(application), Set.of());
           }
         }
       }
@@ -185,16 +186,24 @@ final class Applications {
 
   /**
    * Presumes that a program without an image is started manually beside each deployment that has
-   * stores or brokers, since it probably uses them.
+   * stores or brokers, since it probably uses them. A deployment that has containers for other
+   * programs of the module would also have one for this program if it ran it.
+   *
+   * @param siblings the names of all programs of its module
    */
-  private void addStartedByHand(Application application, String name) {
+  private void addStartedByHand(Application application, String name, Set<String> siblings) {
     UnitGroups.of(repository, catalog).stream()
+        .filter(group -> runs(group, name) || siblings.stream().noneMatch(it -> runs(group, it)))
         .flatMap(group -> group.running().stream())
         .filter(unit -> unit.product().isStateful())
         .flatMap(unit -> unit.sources().stream())
         .distinct()
         .forEach(
             source -> application.presumedOwners().add(new ApplicationFolders.Owner(name, source)));
+  }
+
+  private static boolean runs(UnitGroup group, String program) {
+    return group.named(program).filter(it -> it.product().technology().isEmpty()).isPresent();
   }
 
   /**

@@ -128,7 +128,9 @@ final class Roles {
   boolean shows(Runner runner, DescribedHandler handler) {
     String library = handler.handler().trigger().library();
     boolean isRoute = handler.kind() == Handler.TriggerKind.ROUTE;
-    if (leavesToWorker(runner, handler)) {
+    if (leavesToWorker(runner, handler)
+        // A task needs its library's worker, which a web server is not.
+        || (needsWorker(handler) && serves(runner) && !startsWorker(runner, library))) {
       return false;
     }
     if (!peers.contains(runner) || hasUnknownPeer(runner)) {
@@ -224,12 +226,18 @@ final class Roles {
    */
   private boolean leavesToWorker(Runner runner, DescribedHandler handler) {
     String library = handler.handler().trigger().library();
-    return handler.kind() == Handler.TriggerKind.MESSAGE
-        // The made-up command asks whether the library has a worker program at all.
-        && isWorker(List.of(library, "worker"), library)
+    return needsWorker(handler)
         && !startedCode.commands(runner).isEmpty()
         && startedCode.commands(runner).stream().noneMatch(it -> isWorker(it, library))
         && startedCode.commandsBeside(runner).anyMatch(it -> isWorker(it, library));
+  }
+
+  /** Whether it is a task of a library that has a worker program. */
+  private static boolean needsWorker(DescribedHandler handler) {
+    String library = handler.handler().trigger().library();
+    // The made-up command asks whether the library has such a program at all.
+    return handler.kind() == Handler.TriggerKind.MESSAGE
+        && isWorker(List.of(library, "worker"), library);
   }
 
   /** The peers that probably run a handler. */
@@ -243,9 +251,14 @@ final class Roles {
         handler.kind() == Handler.TriggerKind.MESSAGE
             ? where(peers, it -> startsWorker(it, library))
             : List.of();
+    // A web server imports a task to send it, and leaves running it to another program.
+    List<Runner> besideServers = where(peers, it -> !serves(it) && role(it) != Role.TOOL);
     List<Runner> mayLoadFile =
         workers.isEmpty()
-            ? startedCode.mayLoad(handler.entryFile(), peers, this::commands)
+            ? startedCode.mayLoad(
+                handler.entryFile(),
+                needsWorker(handler) && !besideServers.isEmpty() ? besideServers : peers,
+                this::commands)
             : workers;
     List<Runner> namingFile = where(mayLoadFile, it -> names(tokens(it), handler.entryFile()));
     if (!workers.isEmpty()) {

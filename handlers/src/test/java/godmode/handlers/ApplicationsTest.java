@@ -154,6 +154,27 @@ class ApplicationsTest {
   }
 
   @Test
+  void a_program_without_a_container_does_not_run_beside_the_containers_of_its_siblings() {
+    MemorySnapshot snapshot = new MemorySnapshot();
+    snapshot.with("compose.yaml", "services:\n  api: {image: acme/a}\n  db: {image: postgres}\n");
+    snapshot.with("go.mod", "module example.com/shop\n");
+    for (String program : new String[] {"api", "admin"}) {
+      snapshot.with(
+          "cmd/" + program + "/main.go",
+          """
+          package main
+          import "net/http"
+          func main() {
+            http.HandleFunc("/orders", func(w http.ResponseWriter, r *http.Request) {})
+            http.ListenAndServe(":80", nil)
+          }
+          """);
+    }
+
+    assertThat(Traced.of(snapshot).handlers()).extracting(Handler::owner).containsOnly("api");
+  }
+
+  @Test
   void an_image_that_compose_builds_runs_the_same_code_in_kubernetes() {
     MemorySnapshot snapshot = new MemorySnapshot();
     snapshot.with("compose.yaml", "services:\n  jobs: {build: ./server, image: acme/shipping}\n");

@@ -107,6 +107,16 @@ class StartedCodeTest {
   }
 
   @Test
+  void a_web_server_leaves_the_tasks_that_it_imports_to_the_other_program() {
+    python("tasks.py", TASKS);
+    snapshot.with("app.py", "import tasks\n");
+    container("front", "uvicorn app:app");
+    container("back", "shop-daemon");
+
+    assertThat(consumers()).containsExactly("back");
+  }
+
+  @Test
   void a_consumer_runs_in_the_program_that_imports_it() {
     python("inbox.py", LISTENER);
     snapshot.with("mailer.py", "import inbox\n");

@@ -1,6 +1,7 @@
 package godmode.rules;
 
 import godmode.core.assembly.design.Design;
+import godmode.core.assembly.evidence.Connection;
 import godmode.core.facts.fact.Attribute;
 import godmode.core.facts.fact.RuleSubject;
 import godmode.core.judgment.review.Severity;
@@ -20,7 +21,7 @@ public final class DisposableStores {
     boolean isDisposable =
         store.fact(Attribute.setting("storage", "type")).value().equals(Optional.of("ephemeral"))
             && !design.environment().isProduction()
-            && design.linksTo(store.id()).isEmpty();
+            && design.linksTo(store.id()).stream().noneMatch(Connection::countsForRules);
     return isDisposable && severity == Severity.WARNING ? Severity.INFO : severity;
   }
 }

@@ -3,6 +3,7 @@
 # listeners, package: its annotations or interfaces, and the package that a listener must import
 # clients: pattern of the types whose methods send, poll or acknowledge
 # dependency: pattern of a dependency that the module must have
+# other-binders: the values of spring.cloud.stream.default-binder with which the entry does not apply
 # container: whose error handling in messages.yaml applies
 # buffered: pattern of Type.method for sends that return before the broker answers
 # bindings: whether the code names bindings of Spring Cloud Stream instead of channels
@@ -164,6 +165,7 @@
     - repo:spring-cloud/spring-cloud-stream@472a0faecb:docs/modules/ROOT/pages/spring-cloud-stream/consumer-types.adoc
     - repo:spring-cloud/spring-cloud-stream@v5.0.1:binders/kafka-binder/spring-cloud-stream-binder-kafka-core/src/main/java/org/springframework/cloud/stream/binder/kafka/properties/KafkaBinderConfigurationProperties.java
   dependency: '.*:spring-cloud-(starter-stream|stream-binder)-kafka'
+  other-binders: [rabbit]
   listeners: &stream-listeners [StreamListener, Bean]
   package: &stream-package org.springframework.cloud.stream
   container: stream
@@ -199,6 +201,7 @@
     - repo:spring-cloud/spring-cloud-stream@472a0faecb:binders/rabbit-binder/spring-cloud-stream-binder-rabbit-core/src/main/java/org/springframework/cloud/stream/binder/rabbit/properties/RabbitProducerProperties.java
     - repo:spring-cloud/spring-cloud-stream@472a0faecb:docs/modules/ROOT/pages/spring-cloud-stream/consumer-types.adoc
   dependency: '.*:spring-cloud-(starter-stream|stream-binder)-rabbit'
+  other-binders: [kafka]
   listeners: *stream-listeners
   package: *stream-package
   container: stream
@@ -211,6 +214,26 @@
     - {option: confirmed, value: false, change: Enable publisher confirms and wait for them with useConfirmHeader}
     - {option: persistent, settings: ['spring.cloud.stream.rabbit.bindings.{}.producer.delivery-mode'], values: {non_persistent: false}}
     - {option: persistent, value: true, change: Set the delivery mode of the binding to PERSISTENT}
+
+# The deployments choose between both binders.
+- library: spring-cloud-stream
+  source:
+    - repo:spring-cloud/spring-cloud-stream@472a0faecb:binders/kafka-binder/spring-cloud-stream-binder-kafka-core/src/main/java/org/springframework/cloud/stream/binder/kafka/properties/KafkaProducerProperties.java
+    - repo:spring-cloud/spring-cloud-stream@472a0faecb:binders/rabbit-binder/spring-cloud-stream-binder-rabbit-core/src/main/java/org/springframework/cloud/stream/binder/rabbit/properties/RabbitProducerProperties.java
+  dependency: '.*:spring-cloud-(starter-stream|stream-binder)-(kafka|rabbit)'
+  listeners: *stream-listeners
+  package: *stream-package
+  container: stream
+  clients: *stream-clients
+  bindings: true
+  sends: *stream-sends
+  receiving: *stream-receiving
+  sending:
+    - option: confirmed
+      settings: ['spring.cloud.stream.kafka.bindings.{}.producer.sync', spring.cloud.stream.kafka.default.producer.sync,
+        spring.rabbitmq.publisher-confirm-type, spring.rabbitmq.publisher-confirms]
+      value: unknown
+    - {option: confirmed, value: false, change: Make the binder wait until the broker has confirmed each message}
 
 - library: spring-cloud-stream
   source:

@@ -368,6 +368,49 @@ class ContainerRecoveryTest {
   }
 
   @Test
+  void a_job_that_is_configured_with_a_store_and_remote_storage_may_back_it_up() {
+    String job =
+        """
+        {apiVersion: v1, kind: Service, metadata: {name: ledger, namespace: bank}, spec: {selector: {app: ledger}, ports: [{port: 5432}]}}
+        ---
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: vault, namespace: bank}
+        data:
+          vault.yaml: |
+            database: {host: ledger.bank.svc.cluster.local}
+            %s
+        ---
+        apiVersion: batch/v1
+        kind: CronJob
+        metadata: {name: nightly, namespace: bank}
+        spec:
+          schedule: 0 2 * * *
+          jobTemplate:
+            spec:
+              template:
+                spec:
+                  volumes: [{name: settings, configMap: {name: vault}}]
+                  containers: [{name: main, image: acme/box, volumeMounts: [{name: settings, mountPath: /etc/box}]}]
+        """;
+
+    assertThat(
+            ReviewedFiles.of(
+                    folder, Map.of("k8s/all.yaml", LEDGER + job.formatted("s3: {bucket: dumps}")))
+                .stores())
+        .singleElement()
+        .asString()
+        .contains("the CronJob nightly may");
+    assertThat(
+            ReviewedFiles.of(
+                    folder, Map.of("k8s/all.yaml", LEDGER + job.formatted("report: daily")))
+                .stores())
+        .singleElement()
+        .asString()
+        .contains("none found");
+  }
+
+  @Test
   void the_design_record_can_name_a_backup_or_call_the_data_disposable() {
     String record = "schema: 1\ndata:\n  money: {stores: [ledger], %s}\n";
     ReviewedFiles named =

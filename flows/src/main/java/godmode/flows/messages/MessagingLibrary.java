@@ -2,8 +2,10 @@ package godmode.flows.messages;
 
 import godmode.code.libraries.LibraryNames;
 import godmode.code.program.AnnotationUse;
+import godmode.detectors.app.spring.DeployedConfigurations;
 import godmode.flows.TracedMethod;
 import godmode.flows.trace.CallSite;
+import godmode.flows.trace.ModuleTypes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,9 +45,21 @@ public record MessagingLibrary(LibraryNames entry) {
 
   private static MessagingLibrary first(TracedMethod method, Predicate<LibraryNames> fits) {
     return ALL.stream()
-        .filter(it -> fits.test(it.entry) && isBuiltWith(method, it.entry))
+        .filter(
+            it -> fits.test(it.entry) && isBuiltWith(method, it.entry) && !it.isPassedOver(method))
         .findFirst()
         .orElse(OTHER);
+  }
+
+  /** Whether it is a binder of Spring Cloud Stream, and a deployment selects another one. */
+  private boolean isPassedOver(TracedMethod method) {
+    if (entry.any("other-binders").isEmpty()) {
+      return false;
+    }
+    String module = ModuleTypes.of(method.repository()).owner(method.type().folder());
+    return DeployedConfigurations.of(method.repository(), module).stream()
+        .flatMap(it -> it.text("spring.cloud.stream.default-binder").stream())
+        .anyMatch(entry.any("other-binders")::contains);
   }
 
   /** Whether a module has the dependency that an entry or a row asks for, if any. */

@@ -38,6 +38,9 @@ public record Connection(
           .thenComparing(Connection::kind)
           .thenComparing(Connection::protocol);
 
+  /** Starts the ids of the detectors of addresses that are newer than the rules. */
+  public static final String NEWER_DETECTOR = "addresses-";
+
   public Connection {
     environments = List.copyOf(environments);
     detectionSites = List.copyOf(detectionSites);
@@ -73,6 +76,15 @@ public record Connection(
   @Override
   public String component() {
     return source;
+  }
+
+  /**
+   * Whether rules may count it among the clients of its target. They leave out what only a newer
+   * detector shows, so that an upgrade of godmode fails no pipeline.
+   */
+  public boolean countsForRules() {
+    return detectionSites.isEmpty()
+        || !detectionSites.stream().allMatch(it -> it.detector().startsWith(NEWER_DETECTOR));
   }
 
   public boolean hasAddress() {

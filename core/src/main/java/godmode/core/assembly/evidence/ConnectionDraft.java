@@ -10,7 +10,11 @@ import java.util.TreeSet;
 final class ConnectionDraft {
   /** Kinds of which a component has one per protocol, so that a second one replaces the first. */
   private static final List<ConnectionKind> EXCLUSIVE_KINDS =
-      List.of(ConnectionKind.DATA, ConnectionKind.CONFIG, ConnectionKind.DISCOVERY);
+      List.of(
+          ConnectionKind.DATA,
+          ConnectionKind.CONFIG,
+          ConnectionKind.DISCOVERY,
+          ConnectionKind.AUTH);
 
   private final ComponentDraft source;
   private final ComponentDraft target;

@@ -15,17 +15,19 @@ import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The risks that follow from missing backups and from unprotected stores. */
 final class RecoveryRisks {
 
   private static final int NAMED_MAX = 8;
+
+  private static final Pattern BACKUP_PATH = Pattern.compile("(?i)backup|velero|k8up|restic");
 
   private final Design design;
   private final RecoveryFixes fixes;
@@ -297,20 +299,15 @@ final class RecoveryRisks {
         return (stores.size() > 1 ? "for " + store.component() + ", " : "") + store.because();
       }
     }
-    return evidence(stores).stream()
+    List<String> storeFiles = evidence(stores).stream().map(SourceLocation::file).toList();
+    // Input can plausibly hold a backup if its path says so, or if the store's own file includes
+    // it.
+    return Stream.concat(
+            unread.stream().filter(it -> BACKUP_PATH.matcher(it.at().file()).find()),
+            unread.stream().filter(it -> !it.isDetail() && storeFiles.contains(it.at().file())))
+        .filter(it -> !it.isLeftOut())
+        .map(UnreadInput::at)
         .findFirst()
-        .flatMap(
-            store ->
-                unread.stream()
-                    .map(UnreadInput::at)
-                    .max(
-                        Comparator.comparing((SourceLocation it) -> it.file().contains("backup"))
-                            // What backs up a store usually lies near it.
-                            .thenComparing(it -> it.file().equals(store.file()))
-                            .thenComparing(
-                                it ->
-                                    Arrays.mismatch(
-                                        it.file().split("/", -1), store.file().split("/", -1)))))
         .map(it -> "unread input such as " + it + " may hold one")
         .orElse("");
   }

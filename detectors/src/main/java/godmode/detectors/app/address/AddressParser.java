@@ -98,7 +98,7 @@ public final class AddressParser {
   private static final Pattern LINK_KEY =
       Pattern.compile(
           "(?i)cors|origins|(allow(ed)?|trusted).?origin|redirect|callback.?ur[il]"
-              + "|swagger|springdoc"
+              + "|swagger|springdoc|(^|[._])(public|site).?url$"
               + "|(^|[._])(client|front.?end).?(url|app)$");
 
   /** Splits {@code db_host} and {@code dbHost} into words. */

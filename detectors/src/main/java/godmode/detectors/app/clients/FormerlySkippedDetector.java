@@ -16,6 +16,7 @@ import godmode.formats.ParsedRepository;
 import godmode.formats.TestFolders;
 import godmode.formats.compose.ComposeService;
 import godmode.formats.yaml.ConfigNode;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -29,6 +30,9 @@ public final class FormerlySkippedDetector implements Detector {
           "(?i)(.*[-_.])?(init|initiali[sz]er|setup|migrat(e|ion|ions|or)|seed(er)?|bootstrap"
               + "|provision(er)?|createbuckets|create-topics?|topic-creator|wait)([-_.].*)?");
 
+  /** The stores that earlier releases took for applications. */
+  private static final Set<String> NEWER_STORES = Set.of("nsq");
+
   @Override
   public String id() {
     return "formerly-skipped";
@@ -38,7 +42,13 @@ public final class FormerlySkippedDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     UnitGroups.of(repository, catalog).stream()
         .flatMap(it -> it.servers().stream())
-        .filter(it -> ProductFromNames.isLoadGenerator(it.name()) || it.product().isDespiteName())
+        .filter(
+            it ->
+                ProductFromNames.isLoadGenerator(it.name())
+                    || it.product().isDespiteName()
+                    || it.technology()
+                        .filter(product -> NEWER_STORES.contains(product.id()))
+                        .isPresent())
         .forEach(it -> mark(it, "", sink));
     ComposeUnits.forEach(
         repository,

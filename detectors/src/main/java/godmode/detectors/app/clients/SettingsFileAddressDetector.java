@@ -2,6 +2,7 @@ package godmode.detectors.app.clients;
 
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Claim.ConnectionSeen;
+import godmode.core.assembly.evidence.Connection;
 import godmode.core.assembly.evidence.ConnectionKind;
 import godmode.core.assembly.evidence.EvidenceSink;
 import godmode.core.assembly.evidence.ObservedValue;
@@ -123,6 +124,16 @@ public final class SettingsFileAddressDetector implements Detector {
           boolean isIgnored = isFileNeverLoaded || reader.isIgnored(address, addresses);
           if (reportedKeys.add(owner.id() + " " + address.claim().target() + " " + isIgnored)) {
             (isIgnored ? out.possible() : out).inferred(address.claim(), address.setting().at());
+          }
+          // Several Compose projects build the module. Its settings hold in all, and wherever else
+          // its image runs.
+          if (owners.size() > 1
+              && !isIgnored
+              && reportedKeys.add(module.get().id() + " " + address.claim().target())) {
+            sink.of(
+                    Connection.NEWER_DETECTOR + id(),
+                    ApplicationFolders.module(module.get().id()).source())
+                .inferred(address.claim(), address.setting().at());
           }
         }
       }

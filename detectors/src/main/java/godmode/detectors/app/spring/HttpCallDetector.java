@@ -75,6 +75,9 @@ public final class HttpCallDetector implements Detector {
 
   private static final Pattern GATEWAY = Pattern.compile(".*:spring-cloud-(starter-)?gateway.*");
 
+  /** Matches methods such as {@code getHealth}, which watch a service and give it no work. */
+  private static final NamePattern HEALTH_METHOD = NamePattern.of("(?i).*health(check)?");
+
   /** Annotations of declarative clients that have a URL instead of a service name. */
   private static final Set<String> CLIENT_ANNOTATIONS =
       Set.of("HttpExchange", "RegisterRestClient");
@@ -185,7 +188,9 @@ public final class HttpCallDetector implements Detector {
         return;
       }
       ConnectionKind kind =
-          TOKEN_METHOD.matches(call.method()) ? ConnectionKind.AUTH : ConnectionKind.CALL;
+          TOKEN_METHOD.matches(call.method())
+              ? ConnectionKind.AUTH
+              : HEALTH_METHOD.matches(call.method()) ? ConnectionKind.METRICS : ConnectionKind.CALL;
       boolean isHelperCall = HELPER_CALL.matcher(call.receiver() + "." + call.method()).matches();
       Sign sign = isClient ? Sign.CALL : isHelperCall ? Sign.REQUEST : Sign.NAME;
       call.arguments().forEach(text -> address(text, sign, kind));

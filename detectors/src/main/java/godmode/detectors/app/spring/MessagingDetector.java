@@ -13,6 +13,7 @@ import godmode.detectors.Detector;
 import godmode.formats.ParsedRepository;
 import godmode.formats.build.Dependency;
 import godmode.formats.properties.Property;
+import godmode.formats.spring.SpringConfiguration;
 import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,6 +118,9 @@ public final class MessagingDetector implements Detector {
               + "pulsar|amqp|integration-.*)|amqp-client|kafka-.*|activemq-.*|artemis-.*|"
               + "reactor-(kafka|rabbitmq)|spring-cloud-function-.*)");
 
+  private static final Pattern BINDER =
+      Pattern.compile(".*:spring-cloud-(starter-stream|stream-binder)-(kafka|rabbit)");
+
   /** Matches a key such as {@code app.kafka.bootstrap-servers}. */
   private static final Pattern BOOTSTRAP = Pattern.compile(".*[.-]bootstrap-?servers?");
 
@@ -152,9 +156,34 @@ public final class MessagingDetector implements Detector {
     ModuleSources sources = ModuleSources.of(repository);
     for (ApplicationProfile profile : ApplicationProfiles.of(repository)) {
       for (Broker broker : BROKERS) {
-        detectBroker(profile, broker, sources, catalog, profile.sink(id(), sink));
+        if (!isSpareBinder(profile, broker, sources)) {
+          detectBroker(profile, broker, sources, catalog, profile.sink(id(), sink));
+        }
       }
     }
+  }
+
+  /** Whether the module has only the binder of this broker, and its settings select another. */
+  private static boolean isSpareBinder(
+      ApplicationProfile profile, Broker broker, ModuleSources sources) {
+    SpringConfiguration settings = profile.configuration();
+    // The settings abbreviate the name: "rabbit" means RabbitMQ.
+    return settings
+            .text("spring.cloud.stream.default-binder")
+            .filter(it -> it.matches("kafka|rabbit") && !broker.technology().startsWith(it))
+            .isPresent()
+        && settings.settings().stream().noneMatch(it -> it.key().endsWith(".binder"))
+        && settings
+            .text("spring.zipkin.sender.type")
+            .filter(broker.technology()::startsWith)
+            .isEmpty()
+        && profile.module().dependencies().stream()
+            .map(Dependency::coordinate)
+            .filter(broker.dependency().asMatchPredicate())
+            .allMatch(BINDER.asMatchPredicate())
+        && MessagingCode.of(sources.withLibraries(profile.module()), broker.technology(), false)
+            .directions()
+            .isEmpty();
   }
 
   private static void detectBroker(

@@ -57,7 +57,10 @@ final class CloudEntries {
   private void state(WiredResource resource, Value entry) {
     SourceLocation at = resource.managed().resource.at();
     // The paths / and /* say nothing about the function, so its handler names it.
-    Optional<String> name = text(entry, "name").filter(it -> !it.isBlank() && !it.matches("/\\*?"));
+    Optional<String> name =
+        text(entry, "name")
+            .filter(it -> !it.isBlank() && !it.matches("/\\*?"))
+            .filter(it -> !text(entry, "unique").equals(Optional.of("true")) || !isShared(it));
     // Health checks, metrics and administration are nothing that users do.
     if (name.filter(FunctionNames::isOperational).isPresent()) {
       return;
@@ -89,6 +92,18 @@ final class CloudEntries {
       String part = partNamesByMachines.computeIfAbsent(machines, this::reportPart);
       wiring.state(new Wiring.Entry(name.orElse(part), kind, /* handler= */ "", List.of(part)), at);
     }
+  }
+
+  /**
+   * Whether several entries have a name, as the listeners of two load balancers with unknown names
+   * do. Entries of one name become one function.
+   */
+  private boolean isShared(String name) {
+    return wiring.all().stream()
+            .flatMap(it -> it.value("entries").items().stream())
+            .filter(it -> text(it, "name").equals(Optional.of(name)))
+            .count()
+        > 1;
   }
 
   /**

@@ -109,7 +109,9 @@ final class BackupContainer {
     List<BackupCommand> commands = commands(container, scripts);
     // A web server that is named "backups" only offers them for download.
     if (commands.isEmpty()
-        && (!(BACKUP_NAME.matcher(container.name()).find() || mentionsBackup(container))
+        && (!(BACKUP_NAME.matcher(container.name()).find()
+                || mentionsBackup(container)
+                || mayUploadDumps(container))
             || container.product().type().filter(ComponentType.WEB_SERVER::equals).isPresent())) {
       return List.of();
     }
@@ -170,6 +172,24 @@ final class BackupContainer {
     return BACKUP_NAME.matcher(unit.image().repository() + unit.command().words()).find()
         || (unit.isJob()
             && unit.scripts().stream().anyMatch(it -> BACKUP_NAME.matcher(it.value()).find()));
+  }
+
+  /**
+   * Whether it is a job that runs whatever its image does, with a configuration file that names
+   * remote storage. If it also has the address of a store, it may well copy the one to the other.
+   */
+  private static boolean mayUploadDumps(DeployedUnit unit) {
+    return unit.isJob()
+        && unit.command().words().isEmpty()
+        && unit.settings().stream()
+            .anyMatch(it -> !it.isVariable() && REMOTE_STORAGE.matcher(it.key()).find());
+  }
+
+  /** Whether nothing but its settings suggests a backup, so that only its addresses count. */
+  boolean isOnlyConfigured() {
+    return isOnlyNamed()
+        && !BACKUP_NAME.matcher(container.name()).find()
+        && !mentionsBackup(container);
   }
 
   boolean savesNothing() {
@@ -280,7 +300,7 @@ final class BackupContainer {
       String lack =
           saves() == Truth.NO ? " saves no data" : " has no volume or upload for its dump";
       return Backup.of(Mode.UNUSED, actor, actor + lack, parentUnit.at());
-    } else if (isOnlyNamed() && !mentionsBackup(container)) {
+    } else if (isOnlyNamed() && !mentionsBackup(container) && !isOnlyConfigured()) {
       return Backup.onlyNamed(actor, parentUnit.at());
     } else if (!isOfThatStore
         || saves().and(hasDestination()) == Truth.UNKNOWN

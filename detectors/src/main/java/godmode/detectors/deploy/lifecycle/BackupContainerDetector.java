@@ -162,7 +162,7 @@ public final class BackupContainerDetector implements Detector {
             .toList();
     // A secret often holds the address. Then it means a store beside it, unless there are several.
     List<Target> likelyTargets =
-        identifiedTargets.isEmpty() && !container.copiesFiles()
+        identifiedTargets.isEmpty() && !container.copiesFiles() && !container.isOnlyConfigured()
             ? reachable.stream().filter(it -> isBeside(unit, it)).toList()
             : identifiedTargets;
     // A store that is not identified is still certain if it is the only candidate and the container

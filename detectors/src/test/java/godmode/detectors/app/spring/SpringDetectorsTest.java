@@ -335,6 +335,22 @@ class SpringDetectorsTest {
   }
 
   @Test
+  void a_binder_that_the_settings_pass_over_gives_no_broker() {
+    with(
+        """
+        spring.rabbitmq.host: mq
+        spring.cloud.stream.kafka.binder.brokers: log
+        spring.cloud.stream.defaultBinder: rabbit
+        """,
+        "spring-cloud-starter-stream-kafka",
+        "spring-cloud-starter-stream-rabbit");
+
+    assertThat(EvidenceLines.by(new MessagingDetector(), snapshot))
+        .containsExactly(
+            YML + ":1 mq is broker rabbitmq", YML + ":1 ~path:orders -> mq publish rabbitmq");
+  }
+
+  @Test
   void a_separate_client_beside_the_bus_counts_as_messaging() {
     with("spring.rabbitmq.host: mq\n", "spring-cloud-starter-bus-amqp", "spring-boot-starter-amqp");
 

@@ -286,6 +286,27 @@ final class CloudWiringTest {
   }
 
   @Test
+  void listeners_of_unnamed_load_balancers_on_one_port_stay_apart() {
+    String site =
+        """
+        resource "aws_instance" "NAME" {}
+        resource "aws_lb_target_group" "NAME" {}
+        resource "aws_lb_target_group_attachment" "NAME" {
+          target_group_arn = aws_lb_target_group.NAME.arn
+          target_id        = aws_instance.NAME.id
+        }
+        resource "aws_lb_listener" "NAME" {
+          port = 443
+          default_action { target_group_arn = aws_lb_target_group.NAME.arn }
+        }
+        """;
+
+    assertThat(terraform(site.replace("NAME", "shop") + site.replace("NAME", "wiki")))
+        .filteredOn(it -> it.startsWith("PUBLIC"))
+        .containsExactlyInAnyOrder("PUBLIC shop-vm > shop-vm", "PUBLIC wiki-vm > wiki-vm");
+  }
+
+  @Test
   void a_nat_gateway_is_also_shared_behind_a_network_firewall() {
     String firewall =
         """

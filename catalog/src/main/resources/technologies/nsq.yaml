@@ -1,0 +1,8 @@
+name: NSQ
+type: broker
+roles: [broker]
+stateful: true
+fingerprints:
+  images: [nsqio/nsq]
+  ports: [4150, 4151]
+sources: ['https://nsq.io/overview/features_and_guarantees.html']
