@@ -69,7 +69,8 @@ class OutageCellsTest {
   private static List<String> arrows(Design design) {
     String chart = chart(design);
     String named = chart;
-    for (var box : Pattern.compile("(n\\d+)[(\\[]+\"([\\w-]+)").matcher(chart).results().toList()) {
+    for (var box :
+        Pattern.compile("(n\\d+)[(\\[]+\"“?([\\w-]+)").matcher(chart).results().toList()) {
       named = named.replaceAll("\\b" + box.group(1) + "\\b", box.group(2));
     }
     return named.lines().map(String::strip).filter(it -> it.contains(" -")).toList();
@@ -111,8 +112,94 @@ class OutageCellsTest {
 
     assertThat(arrows(design))
         .contains("videos --> index")
-        .noneMatch(it -> it.contains("web-client") || it.contains("rabbit"));
-    assertThat(chart(design)).containsSubsequence("also used", "web-client");
+        .filteredOn(it -> it.contains("web-client") || it.contains("videos --> rabbit"))
+        .containsExactly("search -->|\"needs\"| web-client");
+  }
+
+  private static final String WORKERS =
+      """
+      name: shop
+      services:
+        api: {image: acme/api, ports: ["80:80"], depends_on: [rabbit, billing]}
+        billing: {image: acme/billing, depends_on: [db]}
+        mailer: {image: acme/mailer, depends_on: [db]}
+        db: {image: "postgres:17"}
+        rabbit: {image: "rabbitmq:4"}
+      """;
+
+  @Test
+  void answers_confirm_a_guessed_arrow_only_if_no_other_component_can_be_the_caller()
+      throws IOException {
+    Shop shop = new Shop(folder).with("compose.yaml", WORKERS);
+
+    assertThat(arrows(design(shop, "pay: {covers: [api], without: {stops: [billing, db]}}")))
+        .contains("api --> billing", "billing --> db", "api -.-> rabbit");
+    assertThat(
+            arrows(design(shop, "pay: {covers: [api], without: {stops: [billing, mailer, db]}}")))
+        .contains("api --> billing", "billing -.-> db", "mailer -.-> db");
+  }
+
+  @Test
+  void a_declared_queue_is_drawn_in_the_direction_of_its_messages() throws IOException {
+    Shop shop = new Shop(folder).with("compose.yaml", WORKERS);
+
+    assertThat(
+            arrows(
+                design(
+                    shop,
+                    "pay: {covers: [api]}\nneeds: {mailer: {queued: [rabbit]}, api: {queued: [billing]}}")))
+        .filteredOn(it -> it.contains("messages"))
+        .containsExactlyInAnyOrder(
+            "rabbit -->|\"messages\"| mailer", "api -->|\"messages\"| billing");
+  }
+
+  @Test
+  void the_settings_file_of_a_program_gives_plain_arrows_and_its_logs_give_none()
+      throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with(
+                "compose.yaml",
+                """
+              name: shop
+              services:
+                api: {image: acme/api, ports: ["80:80"], environment: {PUBLIC_URL: "http://localhost:81"}}
+                admin: {image: acme/admin, ports: ["81:80"]}
+                queue: {image: "nsqio/nsq", command: /nsqd}
+                db: {image: "postgres:17"}
+                logs: {image: datalust/seq}
+              """)
+            .with(
+                "configs/api/prod.toml",
+                """
+              nsqd = ["queue:4150"] # The first that answers.
+              log_url = "http://logs:5341"
+              name = "admin"
+              [database]
+              host = "db"
+              """);
+
+    assertThat(arrows(design(shop, "pay: {covers: [api], without: {degraded: [logs]}}")))
+        .containsExactlyInAnyOrder("users --> api", "api --> queue", "api --> db");
+  }
+
+  @Test
+  void the_settings_of_a_module_hold_in_each_compose_project_that_builds_it() throws IOException {
+    Shop shop =
+        new Shop(folder)
+            .with(
+                "docker-compose.yml",
+                """
+              name: shop
+              services:
+                web: {build: Web, ports: ["80:80"]}
+                orders: {image: acme/orders}
+              """)
+            .with("docker-compose.local.yml", "services: {orders: {ports: ['81:80']}}\n")
+            .with("Web/Web.csproj", "<Project Sdk=\"Microsoft.NET.Sdk.Web\"/>\n")
+            .with("Web/appsettings.json", "{\"Orders\": \"orders:80\"}\n");
+
+    assertThat(arrows(design(shop, "buy: {covers: [web]}"))).contains("web --> orders");
   }
 
   @Test

@@ -327,7 +327,7 @@ class PageLayoutTest {
                 "shop",
                 "functions.buy.without.stops",
                 "smtp"))
-        .contains("also used", "<br/>smtp");
+        .contains("([\"“buy”\"])", "[\"smtp\"]");
   }
 
   @Test

@@ -43,7 +43,8 @@ final class FoldedBoxes {
           && own.size() == 1
           && first.isEstablished()
           && first.to().equals(id)
-          && !first.isFromUsers()) {
+          && !first.isFromUsers()
+          && !first.hasUnknownSource()) {
         storesByUser.computeIfAbsent(first.from(), it -> new ArrayList<>()).add(id);
       } else {
         Set<Arrow> shape =

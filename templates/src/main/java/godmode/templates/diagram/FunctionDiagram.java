@@ -1,5 +1,6 @@
 package godmode.templates.diagram;
 
+import godmode.core.analysis.dependency.ChannelEnd;
 import godmode.core.analysis.dependency.DependencyGraph;
 import godmode.core.analysis.dependency.Edge;
 import godmode.core.analysis.dependency.MessagePath;
@@ -11,6 +12,7 @@ import godmode.core.analysis.function.UserFunction;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.ConnectionKind;
+import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.evidence.Wiring;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.Certainty;
@@ -19,6 +21,7 @@ import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.EdgeType;
 import godmode.core.judgment.wording.ProductNames;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +41,7 @@ public final class FunctionDiagram {
   /** The key of the box for users, which no component has. */
   private static final String USERS = "";
 
-  /** Stands for the source of a need to which no connection is known. */
+  /** With the name of a function, the source of a need to which no connection is known. */
   private static final String UNKNOWN = "?";
 
   /** Above this many arrows, the guesses that explain nothing are left out. */
@@ -73,7 +76,17 @@ public final class FunctionDiagram {
     }
 
     public boolean hasUnknownSource() {
-      return from.equals(UNKNOWN);
+      return from.startsWith(UNKNOWN);
+    }
+
+    /** The function that has the need, if the source is unknown. */
+    public String function() {
+      return from.substring(UNKNOWN.length());
+    }
+
+    /** What tells it from other arrows, whatever the functions are called. */
+    public List<String> key() {
+      return List.of(hasUnknownSource() ? UNKNOWN : from, to);
     }
   }
 
@@ -109,7 +122,15 @@ public final class FunctionDiagram {
         Stream.of(needed.stream().limit(COMPONENTS_MAX), answered, declared)
             .flatMap(it -> it)
             .distinct()
+            .filter(it -> !isOnlyTelemetry(it))
             .toList();
+  }
+
+  /** Nearly everything sends it logs or traces, so its arrows would hide those of the work. */
+  private boolean isOnlyTelemetry(String id) {
+    return type(id).observes()
+        && declaredEdges().noneMatch(it -> it.source().equals(id) || it.target().equals(id))
+        && grid.row(id).stream().noneMatch(it -> isNeed(it) && !it.says(Outcome.DEGRADED));
   }
 
   private Stream<Edge> declaredEdges() {
@@ -125,22 +146,22 @@ public final class FunctionDiagram {
     if (hasArrow(USERS, arrows)) {
       chart.node(USERS, NodeShape.ROUND, List.of("users"));
     }
-    List<Arrow> links = arrows.stream().filter(it -> !it.hasUnknownSource()).toList();
+    List<Arrow> links =
+        Stream.concat(arrows.stream(), arrowsToHandlers(arrows)).distinct().toList();
     FoldedBoxes boxes =
         new FoldedBoxes(
             components.stream().filter(it -> hasArrow(it, links)).toList(), links, this::type);
     boxes.all().forEach(it -> draw(chart, it, boxes.storesOf(it.get(0))));
-    if (hasArrow(UNKNOWN, arrows)) {
-      // Mermaid would let the frame of a subgraph cover other arrows.
-      Stream<String> names =
-          arrows.stream().filter(Arrow::hasUnknownSource).map(it -> caption(it.to()));
-      chart.node(
-          UNKNOWN,
-          NodeShape.of(ComponentType.SERVICE),
-          Stream.concat(Stream.of("also used:"), names).toList());
-    }
-    if (!components.containsAll(needed)) {
-      long omitted = needed.stream().filter(it -> !hasArrow(it, arrows)).count();
+    links.stream()
+        .filter(Arrow::hasUnknownSource)
+        .forEach(
+            it -> {
+              if (!chart.has(it.from())) {
+                chart.node(it.from(), NodeShape.ROUND, List.of("“" + it.function() + "”"));
+              }
+            });
+    if (needed.stream().anyMatch(it -> !components.contains(it) && !isOnlyTelemetry(it))) {
+      long omitted = needed.stream().filter(it -> !hasArrow(it, links)).count();
       chart.node("\0more", NodeShape.ROUND, List.of(omitted + " more, not drawn"));
     }
     links.stream()
@@ -151,8 +172,22 @@ public final class FunctionDiagram {
                     it.from(),
                     it.to(),
                     it.isEstablished() ? Flowchart.Line.WAITS : Flowchart.Line.GUESSED,
-                    it.meaning().label));
+                    it.hasUnknownSource() && it.meaning() == Meaning.USES
+                        ? "uses"
+                        : it.meaning().label));
     return chart.toString();
+  }
+
+  /** Ties the box of each function that has one to the components in which the function runs. */
+  private Stream<Arrow> arrowsToHandlers(List<Arrow> arrows) {
+    return grid.functions().stream()
+        .filter(it -> hasArrow(UNKNOWN + it.name(), arrows))
+        .flatMap(
+            function ->
+                handlers(function).stream()
+                    .map(it -> grid.cell(function.name(), it))
+                    .filter(it -> isNeed(it) && hasArrow(it.component(), arrows))
+                    .map(it -> needArrow(UNKNOWN + function.name(), it)));
   }
 
   private void draw(Flowchart chart, List<String> ids, List<String> stores) {
@@ -201,7 +236,10 @@ public final class FunctionDiagram {
     List<Arrow> messages =
         MessagePath.allOf(design).stream().flatMap(FunctionDiagram::arrowsOfMessagePath).toList();
     Set<Set<String>> pairsWithMessage =
-        messages.stream().map(FunctionDiagram::ends).collect(Collectors.toSet());
+        messages.stream()
+            .filter(Arrow::isEstablished)
+            .map(FunctionDiagram::ends)
+            .collect(Collectors.toSet());
     Stream<Arrow> connections =
         components.stream()
             .flatMap(it -> graph.edgesFrom(it).stream())
@@ -223,25 +261,38 @@ public final class FunctionDiagram {
                     (earlier, later) -> earlier.certain() ? earlier : later));
     declaredEdges()
         .flatMap(it -> arrowOfEdge(it).stream())
-        .forEach(it -> arrowsByPair.putIfAbsent(List.of(it.from(), it.to()), it));
+        .forEach(
+            arrow ->
+                arrowsByPair.merge(
+                    List.of(arrow.from(), arrow.to()),
+                    arrow,
+                    (found, declared) ->
+                        found.certain() && declared.meaning() != Meaning.SENDS ? found : declared));
     List<Arrow> arrows = new ArrayList<>(arrowsByPair.values());
+    grid.functions().forEach(it -> confirmOnlyCandidates(it, arrows));
+    arrows.removeAll(arrows.stream().filter(it -> repeatsMessages(it, arrows)).toList());
     grid.functions().forEach(it -> connectNeeds(it, arrows));
     if (arrows.size() > ARROWS_MAX) {
       arrows.retainAll(withoutDoubtful(arrows));
     }
-    for (String id : components) {
-      if (!hasArrow(id, arrows)) {
-        grid.row(id).stream()
-            .filter(FunctionDiagram::isNeed)
-            .findFirst()
-            .ifPresent(it -> arrows.add(needArrow(UNKNOWN, it)));
-      }
-    }
+    grid.functions().forEach(it -> connectToFunction(it, arrows));
     // A diagram that only shows where users enter says nothing about dependencies.
     return arrows.stream().allMatch(Arrow::isFromUsers)
             || arrows.stream().allMatch(Arrow::hasUnknownSource)
         ? List.of()
         : arrows;
+  }
+
+  /** Whether it only says that a consumer is connected to the broker that sends it messages. */
+  private boolean repeatsMessages(Arrow arrow, List<Arrow> arrows) {
+    return arrow.meaning() == Meaning.USES
+        && type(arrow.to()) == ComponentType.BROKER
+        && arrows.stream()
+            .anyMatch(
+                it ->
+                    it.meaning() == Meaning.SENDS
+                        && (it.isEstablished() || !arrow.isEstablished())
+                        && it.key().equals(List.of(arrow.to(), arrow.from())));
   }
 
   /** A store that carries messages can also be read and written. */
@@ -295,21 +346,92 @@ public final class FunctionDiagram {
   }
 
   /**
+   * Confirms each guessed arrow between two components that a function is known to need, if no
+   * other of its components can be the reason why it needs the one that is called.
+   */
+  private void confirmOnlyCandidates(UserFunction function, List<Arrow> arrows) {
+    List<Arrow> candidates = within(affected(function), arrows);
+    for (Arrow arrow : candidates) {
+      List<Cell> cells = ends(arrow).stream().map(it -> grid.cell(function.name(), it)).toList();
+      if (!arrow.isEstablished()
+          && cells.stream().allMatch(FunctionDiagram::isNeed)
+          && cells.stream().anyMatch(it -> it.author() != Cell.Author.FILES)
+          // A function needs its handler, whether or not anything calls it.
+          && (arrow.meaning() == Meaning.SENDS || !handlers(function).contains(arrow.to()))
+          && candidates.stream().noneMatch(it -> competes(it, arrow))) {
+        arrows.set(
+            arrows.indexOf(arrow),
+            new Arrow(arrow.from(), arrow.to(), arrow.meaning(), Certainty.ANSWERED));
+      }
+    }
+  }
+
+  /** Whether another arrow also leads to the target, or to another consumer of the same queue. */
+  private boolean competes(Arrow other, Arrow arrow) {
+    return !other.equals(arrow)
+        && (other.to().equals(arrow.to())
+            || (other.from().equals(arrow.from()) && isCalledOnly(arrow.from())));
+  }
+
+  /**
+   * Draws an arrow from the function itself to each established need that no chain of arrows links
+   * to its handlers. The answers say that much, and not who calls whom.
+   */
+  private void connectToFunction(UserFunction function, List<Arrow> arrows) {
+    List<String> ids = affected(function);
+    List<Arrow> links = within(ids, arrows);
+    Set<String> linked = new HashSet<>();
+    handlers(function).forEach(it -> addLinked(it, links, linked));
+    // Callers come first, so that one arrow also connects what they call.
+    for (String id :
+        ids.stream()
+            .sorted(Comparator.comparing(id -> links.stream().anyMatch(it -> it.to().equals(id))))
+            .toList()) {
+      Cell cell = grid.cell(function.name(), id);
+      Arrow arrow = needArrow(UNKNOWN + function.name(), cell);
+      if (isNeed(cell)
+          && (!hasArrow(id, arrows) || (function.isConfirmed() && !linked.contains(id)))
+          && arrows.stream().noneMatch(it -> it.key().equals(arrow.key()))) {
+        arrows.add(arrow);
+        addLinked(id, links, linked);
+      }
+    }
+  }
+
+  private static void addLinked(String id, List<Arrow> links, Set<String> linked) {
+    if (linked.add(id)) {
+      links.stream()
+          .filter(it -> ends(it).contains(id))
+          .flatMap(it -> ends(it).stream())
+          .forEach(it -> addLinked(it, links, linked));
+    }
+  }
+
+  /** The drawn components that a function is known or guessed to need. */
+  private List<String> affected(UserFunction function) {
+    return components.stream().filter(it -> grid.cell(function.name(), it).isAffected()).toList();
+  }
+
+  private List<String> handlers(UserFunction function) {
+    return function.starts().stream()
+        .map(SystemFunction.Start::handler)
+        .filter(affected(function)::contains)
+        .distinct()
+        .toList();
+  }
+
+  private static List<Arrow> within(List<String> ids, List<Arrow> arrows) {
+    return arrows.stream().filter(it -> ids.containsAll(ends(it))).toList();
+  }
+
+  /**
    * Connects a function to each established need that no arrow links to its other components. A
    * cell does not say who calls whom, so this is only possible if the function has a single caller.
    */
   private void connectNeeds(UserFunction function, List<Arrow> arrows) {
-    List<Cell> needs =
-        grid.column(function.name()).stream()
-            .filter(it -> it.isAffected() && components.contains(it.component()))
-            .toList();
-    List<String> ids = needs.stream().map(Cell::component).toList();
-    List<String> handlers =
-        function.starts().stream()
-            .map(SystemFunction.Start::handler)
-            .filter(ids::contains)
-            .distinct()
-            .toList();
+    List<String> ids = affected(function);
+    List<Cell> needs = ids.stream().map(it -> grid.cell(function.name(), it)).toList();
+    List<String> handlers = handlers(function);
     List<String> callers =
         needs.stream()
             .filter(
@@ -321,8 +443,7 @@ public final class FunctionDiagram {
 
     for (Cell need : needs) {
       String id = need.component();
-      List<Arrow> links =
-          arrows.stream().filter(it -> ends(it).contains(id) && ids.containsAll(ends(it))).toList();
+      List<Arrow> links = within(ids, arrows).stream().filter(it -> ends(it).contains(id)).toList();
       if (!need.isEstablished()
           || handlers.contains(id)
           || links.stream().anyMatch(Arrow::isEstablished)) {
@@ -352,6 +473,7 @@ public final class FunctionDiagram {
     Cell own = grid.cell(function.name(), start.handler());
     return start.by() == SystemFunction.Cause.REQUEST
         && start.access().isShown()
+        && type(start.handler()) != ComponentType.EXTERNAL_SERVICE
         && (!start.isCauseGuessed()
             || !start.through().isEmpty()
             || (function.isConfirmed() && graph.isExposed(start.handler())))
@@ -399,7 +521,8 @@ public final class FunctionDiagram {
   private static Stream<Arrow> arrowsOfMessagePath(MessagePath path) {
     // The owner of a handler is only presumed if another container may be the one that runs its
     // code.
-    boolean knowsSender = path.sends().stream().anyMatch(it -> !it.hasPresumedOwner());
+    boolean knowsSender =
+        path.sends().stream().anyMatch(it -> !it.hasPresumedOwner() && !mayBeUnused(it));
     boolean knowsReceiver = path.receiver().filter(it -> !it.hasPresumedOwner()).isPresent();
     return path.broker().stream()
         .flatMap(
@@ -410,8 +533,13 @@ public final class FunctionDiagram {
         .filter(it -> !it.from().isEmpty() && !it.to().isEmpty());
   }
 
+  /** A shared helper that nothing is seen to call has neither a trigger nor a channel. */
+  private static boolean mayBeUnused(ChannelEnd send) {
+    return send.handler().trigger().kind() == Handler.TriggerKind.PROGRAM && send.name().isEmpty();
+  }
+
   /**
-   * Returns empty for a startup dependency, and for an edge from producer to consumer, which is
+   * Returns empty for an edge that carries no work, and for one from producer to consumer, which is
    * drawn from its message path.
    */
   private Optional<Arrow> arrowOfEdge(Edge edge) {
@@ -419,20 +547,21 @@ public final class FunctionDiagram {
         graph.hasAddress(edge.source(), edge.target())
             || (edge.isEstablished() && edge.basis() != Wiring.Basis.CONNECTION);
     boolean targetsStore = type(edge.target()).keepsState();
-    if (edge.type() == EdgeType.STARTUP || (!targetsStore && isMessage(edge))) {
+    if (carriesNoWork(edge) || (!targetsStore && isMessage(edge))) {
       return Optional.empty();
     }
-    // The edge points from a consumer to its queue, but the messages flow the other way. The target
-    // is that queue if it stores data, or if the edge was derived from the kind of connection
-    // (consuming) alone.
+    // The edge points from a consumer to its queue, but the messages flow the other way.
     if (edge.type() == EdgeType.QUEUED
-        && (targetsStore || edge.basis() == Wiring.Basis.CONNECTION)) {
+        && (has(edge, ConnectionKind.CONSUME)
+            || (targetsStore
+                && !(edge.basis() == Wiring.Basis.DECLARED
+                    && has(edge, ConnectionKind.PUBLISH))))) {
       return Optional.of(new Arrow(edge.target(), edge.source(), Meaning.SENDS, isShown));
     }
     // A bare connection to a broker does not show whether the client sends or receives.
     if (type(edge.target()) == ComponentType.BROKER
         && edge.basis() == Wiring.Basis.CONNECTION
-        && !sends(edge)) {
+        && !has(edge, ConnectionKind.PUBLISH)) {
       return Optional.of(new Arrow(edge.source(), edge.target(), Meaning.USES, isShown));
     }
     boolean isMessage =
@@ -441,17 +570,28 @@ public final class FunctionDiagram {
         new Arrow(edge.source(), edge.target(), isMessage ? Meaning.SENDS : Meaning.USES, isShown));
   }
 
-  private boolean sends(Edge edge) {
+  private boolean has(Edge edge, ConnectionKind kind) {
     return graph.usesBy(edge.source()).stream()
-        .anyMatch(it -> it.target().equals(edge.target()) && it.kind() == ConnectionKind.PUBLISH);
+        .anyMatch(it -> it.target().equals(edge.target()) && it.kind() == kind);
+  }
+
+  /** Whether an edge stands only for a start, a health check, or logs and traces. */
+  private boolean carriesNoWork(Edge edge) {
+    return edge.type() == EdgeType.STARTUP
+        || edge.basis() == Wiring.Basis.PROBE
+        || (edge.type() == EdgeType.OPTIONAL
+            && edge.basis() == Wiring.Basis.CONNECTION
+            && (has(edge, ConnectionKind.TRACE) || has(edge, ConnectionKind.LOG)));
   }
 
   /**
    * Whether an edge stands for messages that its source sends to its target through a broker. An
-   * edge on which the source waits is a direct call, even if the two exchange messages as well.
+   * edge on which the source waits, or for which it has an address, is a direct call, even if the
+   * two exchange messages as well.
    */
   private boolean isMessage(Edge edge) {
     return edge.type() != EdgeType.WAITS
+        && (edge.type() == EdgeType.QUEUED || !graph.hasAddress(edge.source(), edge.target()))
         && MessagePath.allOf(design).stream()
             .anyMatch(
                 path ->

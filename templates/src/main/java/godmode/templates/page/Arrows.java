@@ -31,7 +31,7 @@ final class Arrows {
   }
 
   private static LineId id(Arrow arrow) {
-    return LineId.Kind.ARROW.of(arrow.from(), arrow.to());
+    return LineId.Kind.ARROW.of(arrow.key().get(0), arrow.to());
   }
 
   /** The preview prints these words once for all arrows that share them. */
@@ -39,10 +39,7 @@ final class Arrows {
     if (arrow.isFromUsers()) {
       return "Users reach";
     }
-    if (arrow.hasUnknownSource()) {
-      return "Also used";
-    }
-    return diagram.caption(arrow.from())
+    return (arrow.hasUnknownSource() ? '"' + arrow.function() + '"' : diagram.caption(arrow.from()))
         + switch (arrow.meaning()) {
           case USES -> " uses";
           case SENDS -> " sends messages to";
