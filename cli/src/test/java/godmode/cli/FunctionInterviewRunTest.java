@@ -377,10 +377,8 @@ class FunctionInterviewRunTest {
             "service: true")
         .doesNotContain("may-lose");
     assertThat(shop.text("docs/distributed/shop-cap-analysis.md"))
-        .contains(
-            "| `orders`, `db` or `stripe` | **stops** |",
-            "| `search` or `reports` | not affected |",
-            "| `jobs` | finishes late |");
+        .contains("| `orders`, `db` or `stripe` | **stops** |", "| `jobs` | finishes late |")
+        .doesNotContain("| `search`");
     assertThat(shop.design("--cap", "--no-input").code()).isZero();
   }
 
