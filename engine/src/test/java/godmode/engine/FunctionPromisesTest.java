@@ -154,7 +154,7 @@ class FunctionPromisesTest {
   }
 
   @Test
-  void with_nothing_kept_twice_only_a_requirement_makes_a_cap_choice() throws IOException {
+  void with_nothing_kept_twice_not_even_a_requirement_makes_a_cap_choice() throws IOException {
     Shop shop = shop("functions:\n  order: {covers: [web]}\n");
 
     assertThat(ReviewHeadline.of(shop.session().review()).cap()).isEqualTo("-");
@@ -164,11 +164,11 @@ class FunctionPromisesTest {
         .isEqualTo("-");
     assertThat(
             ReviewHeadline.of(shop.session("functions.order.unreachable", "refuse").review()).cap())
-        .isEqualTo("CP");
+        .isEqualTo("-");
     assertThat(
             ReviewHeadline.of(shop.session("functions.order.unreachable", "continue").review())
                 .cap())
-        .isEqualTo("AP");
+        .isEqualTo("-");
   }
 
   @Test
