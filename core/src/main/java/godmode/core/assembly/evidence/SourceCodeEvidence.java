@@ -100,7 +100,7 @@ final class SourceCodeEvidence {
     // A module's settings are read once for each environment that deploys it. An environment that
     // has its own reading must not get those of the others.
     Stream<Environment> environments =
-        own.equals(Environment.DEFAULT) || !positions.containsKey(own)
+        !positions.containsKey(own)
             ? positions.keySet().stream()
             : Stream.concat(
                 Stream.of(own, Environment.DEFAULT),
