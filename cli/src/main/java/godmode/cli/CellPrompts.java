@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Corrects one cell of a component's row with numbered lists, where the grid cannot be drawn. */
+/** Corrects one of some cells with numbered lists, outside the grid's screen. */
 record CellPrompts(GridEditor editor, CorrectionDialog dialog) {
-  void correct(String component) {
-    List<Cell> row = editor.grid().row(component);
+  void correct(List<Cell> cells) {
     try {
-      String function =
-          (row.size() == 1 ? row.get(0) : choose("Which function?", row, Cell::function))
-              .function();
+      Cell cell =
+          cells.size() == 1
+              ? cells.get(0)
+              : choose("Which cell?", cells, it -> it.function() + ", without " + it.component());
+      String function = cell.function();
+      String component = cell.component();
       Outcome outcome =
           choose(
               "What happens to \"" + function + "\" while " + component + " is down?",

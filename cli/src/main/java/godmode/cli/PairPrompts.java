@@ -1,9 +1,10 @@
 package godmode.cli;
 
+import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.pair.Pair;
+import godmode.core.analysis.pair.PairAnswer;
 import godmode.core.analysis.pair.Pairs;
 import godmode.core.assembly.design.DeclaredPair.Field;
-import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.vocabulary.EnumSpelling;
 import godmode.core.judgment.wording.PairWords;
 import godmode.engine.interview.PairEditor;
@@ -15,8 +16,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Shows each fact that is kept twice, and asks whether its behavior is wanted. */
+/** Asks about each fact that is kept twice. A reply records only what its question asked. */
 final class PairPrompts {
   private static final String FACT_QUESTION = "What is kept twice, such as 'an order'?";
 
@@ -42,13 +46,17 @@ final class PairPrompts {
    * Asks about the undecided pairs and for further ones, and returns whether the interview goes on.
    */
   boolean askAll() {
-    List<List<Pair>> groups = PairQuestions.undecided(editor.design());
+    // Guesses that look alike are often right for one pair and wrong for the next.
+    List<List<Pair>> groups =
+        PairQuestions.undecided(editor.design()).stream()
+            .flatMap(it -> it.get(0).isEstablished() ? Stream.of(it) : it.stream().map(List::of))
+            .toList();
     if (groups.size() > 1) {
       dialog.out().accept("\n");
       dialog.say(
           "Next are "
               + groups.size()
-              + " optional questions about facts that are kept twice, the most harmful first. Ctrl-D skips the rest.");
+              + " pairs of places that may keep one fact twice, the most harmful first. Ctrl-D skips the rest.");
     }
     return ask(groups, /* offersToAdd= */ true);
   }
@@ -73,7 +81,8 @@ final class PairPrompts {
               ? addTo(screens)
               : askAbout(
                   current(screens.get(position)),
-                  "Pair " + (position + 1) + " of " + screens.size() + ". ");
+                  "Pair " + (position + 1) + " of " + screens.size() + ". ",
+                  screens.subList(position + 1, screens.size()));
       switch (move) {
         case STAY -> {}
         case NEXT -> position++;
@@ -117,37 +126,222 @@ final class PairPrompts {
         });
   }
 
-  private Move askAbout(List<Pair> alike, String progress) {
+  private record Choice(String key, String label, Supplier<Move> effect) {}
+
+  /**
+   * @param later the screens that follow, from which rejected guesses are removed
+   */
+  private Move askAbout(List<Pair> alike, String progress, List<List<Pair>> later) {
     Pair pair = alike.get(0);
     dialog.out().accept("\n");
-    dialog.say(progress + PairQuestions.subject(alike));
-    List<String> today = PairQuestions.today(pair);
+    if (isOpen(pair.exists()) || !pair.exists().value()) {
+      Move move = askWhetherKeptTwice(alike, progress, later);
+      if (move != Move.STAY) {
+        return move;
+      }
+    } else {
+      dialog.say(
+          progress
+              + PairQuestions.subject(alike)
+              + " Type x if they hold no common fact"
+              + (alike.size() > 1 ? ", or s to answer for each pair separately." : "."));
+    }
+    Move move = isOpen(pair.canDisagree()) ? askCanDisagree(alike) : Move.STAY;
+    if (move == Move.STAY
+        && (pair.cells().isEmpty() ? isOpen(pair.cutOff()) : PairQuestions.contradictsGrid(pair))) {
+      move = askCutOff(alike);
+    }
+    if (move == Move.STAY && isOpen(pair.normally())) {
+      move = askNormally(alike);
+    }
+    while (move == Move.STAY) {
+      move = askWhatIsWanted(current(alike));
+    }
+    return move;
+  }
+
+  private static boolean isOpen(PairAnswer<?> answer) {
+    return !answer.isEstablished() || answer.author() == Cell.Author.AGENT;
+  }
+
+  private Move askWhetherKeptTwice(List<Pair> alike, String progress, List<List<Pair>> later) {
+    List<Pair> guesses =
+        current(later.stream().flatMap(List::stream).toList()).stream()
+            .filter(it -> !it.isEstablished())
+            .toList();
+    List<Choice> choices = new ArrayList<>();
+    choices.add(recording("y", "yes, one fact is in both", alike, Field.REJECTED, "false"));
+    choices.add(new Choice("n", "no, they hold no common fact", () -> reject(alike)));
+    if (!guesses.isEmpty()) {
+      choices.add(
+          new Choice(
+              "r",
+              "no, and neither do the remaining guesses: "
+                  + guesses.stream().map(Pair::name).collect(Collectors.joining("; ")),
+              () -> {
+                later.removeIf(it -> !current(it).get(0).isEstablished());
+                return reject(Stream.concat(alike.stream(), guesses.stream()).toList());
+              }));
+    }
+    Pair pair = alike.get(0);
+    return choose(
+        alike,
+        progress
+            + (pair.isEstablished()
+                ? PairWords.question(alike)
+                    + (pair.exists().author() == Cell.Author.AGENT
+                        ? " An agent says " + (pair.exists().value() ? "yes." : "no.")
+                        : "")
+                : PairQuestions.subject(alike)),
+        choices,
+        Move.NEXT);
+  }
+
+  private Move askCanDisagree(List<Pair> alike) {
+    return choose(
+        alike,
+        "After an outage or a crash, can a difference between them stay for good?",
+        List.of(
+            recording(
+                "y", "yes, nothing is certain to repair it", alike, Field.CAN_DISAGREE, "true"),
+            recording(
+                "n",
+                "no, a retry, an expiry or a repair job always ends it",
+                alike,
+                Field.CAN_DISAGREE,
+                "false")),
+        Move.STAY);
+  }
+
+  private Move askCutOff(List<Pair> alike) {
+    Pair pair = current(alike).get(0);
+    if (!pair.cells().isEmpty()) {
+      return choose(
+          alike,
+          "The grid says: "
+              + pair.cutOff().detail()
+              + (PairQuestions.contradictsGrid(pair)
+                  ? ". Your answer about this pair says the opposite"
+                  : "")
+              + ". Is the grid right?",
+          List.of(
+              new Choice("y", "yes", () -> followGrid(alike)),
+              new Choice(
+                  "n",
+                  "no, correct a cell",
+                  () -> {
+                    new CellPrompts(editor.cells(), dialog).correct(pair.cells());
+                    return followGrid(alike);
+                  })),
+          Move.STAY);
+    }
+    return choose(
+        alike,
+        pair.copies().kind() == Pair.Kind.REPLICAS
+            ? "While a member is cut off from the other members, what happens to a change that is sent to it?"
+            : "While the service that changes this fact cannot reach "
+                + pair.copies().next()
+                + ", what does its caller see?",
+        List.of(
+            recording("a", "the change is accepted", alike, Field.CUT_OFF, "accepts"),
+            recording("f", "the change fails", alike, Field.CUT_OFF, "refuses")),
+        Move.STAY);
+  }
+
+  private Move followGrid(List<Pair> alike) {
+    Pair pair = current(alike).get(0);
+    return PairQuestions.contradictsGrid(pair)
+        ? then(editor.set(alike, Field.CUT_OFF, EnumSpelling.of(pair.cutOff().value())), Move.STAY)
+        : Move.STAY;
+  }
+
+  private Move askNormally(List<Pair> alike) {
+    return choose(
+        alike,
+        "While nothing fails, does a change wait until both copies have it?",
+        List.of(
+            recording("y", "yes, it waits for both", alike, Field.NORMALLY, "waits"),
+            recording("n", "no, one copy can be behind", alike, Field.NORMALLY, "lags")),
+        Move.STAY);
+  }
+
+  private Move askWhatIsWanted(List<Pair> alike) {
+    Pair pair = alike.get(0);
+    dialog.say("The page will say:");
+    List<String> today = PairQuestions.stated(pair);
     for (int i = 0; i < today.size(); i++) {
       item(Integer.toString(i + 1), today.get(i));
     }
     PairWords.note(pair)
-        .filter(unused -> pair.isAgentText(Field.NOTE))
-        .ifPresent(it -> item("t", "An agent's note: " + it));
-    dialog.say("Is that what you want? Enter leaves it as it is.");
-    boolean hasGuess = !pair.answers().stream().allMatch(Conclusion::isEstablished);
-    String confirmation = hasGuess ? " (confirms the guesses)" : "";
-    item(
-        "y",
-        (pair.canDisagree().value()
-                ? "yes, they may disagree for good"
-                : "yes, and they must always agree in the end")
-            + confirmation);
-    if (pair.canDisagree().value()) {
-      item("n", "no, they must agree in the end" + confirmation);
+        .ifPresent(
+            it -> item("t", (pair.isAgentText(Field.NOTE) ? "An agent's note: " : "Note: ") + it));
+    dialog.say("Must they agree in the end? Enter leaves it open.");
+    item("y", "yes, that is a requirement");
+    item("n", "no, a lasting difference is acceptable");
+    dialog.say("1, 2 or 3 corrects that line, f names the fact, and t adds a note.");
+    return read(
+        typed ->
+            switch (key(typed)) {
+              case "y" -> decided(alike, editor.set(alike, Field.MAY_DISAGREE, "false"));
+              case "n" -> decided(alike, editor.set(alike, Field.MAY_DISAGREE, "true"));
+              case "1" -> askCutOff(alike);
+              case "2" -> askNormally(alike);
+              case "3" -> askCanDisagree(alike);
+              case "f" -> askText(alike, Field.FACT, FACT_QUESTION);
+              case "t" -> askText(alike, Field.NOTE, "What happens, in your own words?");
+              default -> commonKey(alike, typed).orElse(Move.STAY);
+            });
+  }
+
+  private Choice recording(String key, String label, List<Pair> alike, Field field, String value) {
+    return new Choice(key, label, () -> then(editor.set(alike, field, value), Move.STAY));
+  }
+
+  private Move reject(List<Pair> pairs) {
+    return then(editor.set(pairs, Field.REJECTED, "true"), Move.NEXT);
+  }
+
+  /** Asks until the reply is one of the keys, Enter or a command. */
+  private Move choose(List<Pair> alike, String question, List<Choice> choices, Move onEnter) {
+    dialog.say(question + " Enter leaves it open.");
+    choices.forEach(it -> item(it.key(), it.label()));
+    Optional<Move> move = Optional.empty();
+    while (move.isEmpty()) {
+      Prompt.Input input = dialog.prompt().line("  > ", "");
+      if (input.command().isPresent()) {
+        move =
+            input.command().get() == Prompt.Command.NOT_KNOWN
+                ? Optional.of(onEnter)
+                : Optional.of(obey(input.command().get())).filter(it -> it != Move.STAY);
+      } else if (input.text().isEmpty()) {
+        move = Optional.of(onEnter);
+      } else {
+        dialog.echo(input.text());
+        move =
+            choices.stream()
+                .filter(it -> it.key().equals(key(input.text())))
+                .findFirst()
+                .map(it -> it.effect().get())
+                .or(() -> commonKey(alike, input.text()));
+      }
     }
-    if (hasGuess) {
-      item("m", "they must agree in the end, but I cannot confirm the guesses");
+    return move.get();
+  }
+
+  /** Handles the keys that work at every question; empty for any other reply. */
+  private Optional<Move> commonKey(List<Pair> alike, String typed) {
+    if (key(typed).equals("x")) {
+      return Optional.of(reject(alike));
     }
-    item("x", "they hold no common fact");
-    dialog.say(
-        "1, 2 or 3 reverses that answer, f names the fact, t adds a note"
-            + (alike.size() > 1 ? ", s asks about each pair separately." : "."));
-    return read(typed -> reply(alike, typed));
+    if (key(typed).equals("s") && alike.size() > 1) {
+      return Optional.of(Move.SPLIT);
+    }
+    dialog.say("'" + typed + "' is none of the keys, so nothing was changed.");
+    return Optional.empty();
+  }
+
+  private static String key(String typed) {
+    return typed.toLowerCase(Locale.ROOT).replaceFirst("^(y)es$|^(n)o$", "$1$2");
   }
 
   private void item(String key, String text) {
@@ -177,53 +371,6 @@ final class PairPrompts {
       case LEAVE -> Move.SKIP_ALL;
       case ENOUGH -> Move.FINISH;
     };
-  }
-
-  private Move reply(List<Pair> alike, String typed) {
-    Pair pair = alike.get(0);
-    boolean canDisagree = pair.canDisagree().value();
-    return switch (typed.toLowerCase(Locale.ROOT)) {
-      case "y", "yes" -> decided(alike, editor.confirm(alike, canDisagree));
-      case "n", "no" ->
-          canDisagree
-              ? decided(alike, editor.confirm(alike, /* mayDisagree= */ false))
-              : say("Reverse the answer that is wrong, or say in a note what you want instead.");
-      case "m" -> decided(alike, editor.set(alike, Field.MAY_DISAGREE, "false"));
-      case "x" -> then(editor.set(alike, Field.REJECTED, "true"), Move.NEXT);
-      case "1" -> reverseCutOff(alike);
-      case "2" ->
-          then(
-              editor.set(
-                  alike,
-                  Field.NORMALLY,
-                  EnumSpelling.of(
-                      pair.normally().value() == Pair.Normally.LAGS
-                          ? Pair.Normally.WAITS
-                          : Pair.Normally.LAGS)),
-              Move.STAY);
-      case "3" ->
-          then(editor.set(alike, Field.CAN_DISAGREE, Boolean.toString(!canDisagree)), Move.STAY);
-      case "f" -> askText(alike, Field.FACT, FACT_QUESTION);
-      case "t" -> askText(alike, Field.NOTE, "What happens, in your own words?");
-      case "s" -> Move.SPLIT;
-      default -> say("'" + typed + "' is none of the keys, so nothing was changed.");
-    };
-  }
-
-  /** A row of the grid is too much to change by one stray key, so that takes a second one. */
-  private Move reverseCutOff(List<Pair> alike) {
-    Pair.CutOff reversed =
-        alike.get(0).cutOff().value() == Pair.CutOff.REFUSES
-            ? Pair.CutOff.ACCEPTS
-            : Pair.CutOff.REFUSES;
-    boolean isMeant =
-        !PairEditor.isOfGrid(alike.get(0))
-            || line("This answer comes from the grid. Change it there, so that these functions "
-                    + (reversed == Pair.CutOff.REFUSES ? "stop" : "go on")
-                    + "? (y/N)")
-                .filter(it -> it.matches("(?i)y|yes"))
-                .isPresent();
-    return isMeant ? then(editor.setCutOff(alike, reversed), Move.STAY) : Move.STAY;
   }
 
   /** Follows a decision with the words that only a person has. */

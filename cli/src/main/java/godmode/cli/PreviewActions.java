@@ -12,6 +12,8 @@ import godmode.templates.page.Correction;
 import godmode.templates.page.LineId;
 import godmode.templates.page.PagePreview.Entry;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,6 +25,9 @@ import java.util.function.Consumer;
  */
 record PreviewActions(PageEditor editor, CorrectionDialog dialog, Consumer<Entry> openGrid) {
   private static final String UNCHANGED = "Nothing was changed.";
+
+  private static final Map<String, EdgeType> ARROW_TYPES =
+      Map.of("w", EdgeType.WAITS, "g", EdgeType.OPTIONAL, "m", EdgeType.QUEUED);
 
   String strike(Entry entry) {
     return editor
@@ -59,17 +64,23 @@ record PreviewActions(PageEditor editor, CorrectionDialog dialog, Consumer<Entry
 
   String addArrow() {
     try {
-      String source = component("Which component uses another?");
-      String target = component("What does " + source + " use?");
-      boolean waits =
-          dialog
-              .required("Does all work of " + source + " fail without " + target + "? (y/n)")
-              .matches("(?i)y|yes");
-      return waits || dialog.required("Does all of it go on? (y/n)").matches("(?i)y|yes")
-          ? editor
-              .addArrow(source, target, waits ? EdgeType.WAITS : EdgeType.OPTIONAL)
-              .orElse("Recorded under 'needs' in the design record.")
-          : UNCHANGED + " Say in the grid which functions need it.";
+      String source = component("At which component does the arrow start?");
+      String target = component("What does " + source + " use, or send messages to?");
+      EdgeType type =
+          ARROW_TYPES.get(
+              dialog
+                  .required(
+                      "Type w if all work of "
+                          + source
+                          + " waits for "
+                          + target
+                          + ", g if all of it goes on without it, or m if it sends messages. Enter cancels.")
+                  .toLowerCase(Locale.ROOT));
+      return type == null
+          ? UNCHANGED + " Say in the grid which functions need it."
+          : editor
+              .addArrow(source, target, type)
+              .orElse("Recorded under 'needs' in the design record.");
     } catch (CorrectionDialog.Canceled e) {
       return UNCHANGED;
     }

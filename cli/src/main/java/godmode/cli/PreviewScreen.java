@@ -36,6 +36,7 @@ final class PreviewScreen {
    * a long sentence wraps.
    */
   private Optional<Supplier<String>> browse(FullScreen screen) {
+    screen.dropTypedKeys();
     while (true) {
       Key key = screen.read(view);
       Optional<Entry> entry = view.selected();

@@ -23,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 
@@ -247,7 +248,12 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
           entry.is(LineId.Kind.ARROW) ? entry.subject().split(":", 2)[1] : entry.subject();
       onFullScreen(screen -> grid(screen).at(component).run(/* hasPrevious= */ true));
     } else if (entry.is(LineId.Kind.OUTAGE)) {
-      new CellPrompts(editor.cells(), dialog()).correct(entry.subject());
+      new CellPrompts(editor.cells(), dialog())
+          .correct(
+              Stream.concat(
+                      Stream.of(entry.subject()), entry.sharing().stream().map(LineId::subject))
+                  .flatMap(it -> editor.cells().grid().row(it).stream())
+                  .toList());
     } else {
       mapEditor.ifPresentOrElse(
           it -> new TopologyCorrectionPrompts(it, prompt, request, this::print).confirm(false),
@@ -277,10 +283,14 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     print(QuestionText.aspects(DesignAspectStatuses.of(review), request));
   }
 
-  /** Asks about the facts that are kept twice. */
+  /** Asks about the facts that are kept twice, and about the cells that contradict them. */
   void confirmPairs() {
     if (mapEditor.isPresent() && !isFinished) {
       isFinished = !new PairPrompts(mapEditor.get().pairs(), dialog()).askAll();
+      // Piped answers must not meet questions that their script does not expect.
+      if (!isFinished && hasGrid()) {
+        new ConflictPrompts(mapEditor.get().grid(), dialog()).askAll();
+      }
     }
   }
 

@@ -141,6 +141,43 @@ class GridRunTest {
   }
 
   @Test
+  void an_answer_shows_its_test_and_the_count_of_unknown_cells_follows() throws IOException {
+    assertThat(gridAfter("/search\rd"))
+        .contains("'delayed' holds only if the work waits", "will show 3 cells as '?'");
+    assertThat(gridAfter("/search\rY")).contains("will show 2 cells as '?'");
+  }
+
+  @Test
+  void a_late_cell_that_a_pair_contradicts_is_shown_and_settled() throws IOException {
+    shop.with(
+        RECORD,
+        shop.text(RECORD) + "pairs:\n  db and jobs: {can-disagree: true, may-disagree: true}\n");
+
+    assertThat(gridAfter("/jobs\rd")).contains("Conflict: db and jobs can disagree for good");
+    assertThat(type("\r".repeat(5) + "y\r" + ENTERS).everything()).contains("Can its work be lost");
+    assertThat(shop.text(RECORD)).contains("loses-work: [jobs]").doesNotContain("late: [");
+  }
+
+  @Test
+  void a_question_repeats_the_words_of_the_cell() throws IOException {
+    assertThat(type("p" + DOWN + "p" + DOWN + "p" + ENTERS).everything())
+        .contains("fails, it stops in part");
+  }
+
+  @Test
+  void a_key_makes_a_service_a_store() throws IOException {
+    assertThat(gridAfter("/search\rk\rSQLite\rnode\rorders\r")).contains("> search (record");
+  }
+
+  @Test
+  void two_functions_share_a_service() throws IOException {
+    type("a\rcancel\rorders\r" + "q");
+
+    assertThat(shop.text(RECORD))
+        .containsSubsequence("place an order:", "covers: [orders]", "cancel:", "covers: [orders]");
+  }
+
+  @Test
   void a_row_is_found_by_a_part_of_its_name() throws IOException {
     assertThat(gridAfter("/ob\r")).contains("> jobs");
   }

@@ -51,17 +51,16 @@ class PairInterviewRunTest {
   void enter_and_unknown_keys_record_nothing() throws IOException {
     assertThat(typing("z", "", "a b"))
         .containsSubsequence(
-            "Does redis hold a copy of data in db?",
-            "Is that what you want?",
-            "none of the keys",
-            "Name two places");
+            "Does redis hold a copy of data in db?", "none of the keys", "Name two places");
     assertThat(shop.text(RECORD)).doesNotContain("pairs");
   }
 
   @Test
   void an_unwanted_difference_fails_the_check() throws IOException {
     assertThat(shop.command("check").code()).isZero();
-    typing("3", "t", "entries never expire", "n", "a price", "Buyers see old prices");
+
+    typing("y", "y", "n", "t", "entries never expire", "y", "a price", "Buyers see old prices");
+
     assertThat(shop.text(RECORD))
         .contains(
             "fact: a price",
@@ -74,15 +73,46 @@ class PairInterviewRunTest {
   }
 
   @Test
-  void without_a_known_writer_the_answer_leaves_the_grid_alone() throws IOException {
-    assertThat(typing("1"))
-        .containsSubsequence("from redis: the request fails (a guess)", "accepts work (A)");
-    assertThat(shop.text(RECORD)).contains("stops: [db, redis]", "cut-off: accepts");
+  void a_wish_confirms_no_guess_and_the_grid_says_what_happens_when_cut_off() throws IOException {
+    assertThat(typing("y", "", "", "y"))
+        .containsSubsequence(
+            "When cut off: without redis, \"buy\" stops", "Normally: ?", "for good: ?");
+    assertThat(shop.text(RECORD))
+        .contains("may-disagree: false")
+        .doesNotContain("cut-off", "normally", "can-disagree");
+  }
+
+  @Test
+  void an_answer_that_contradicts_the_grid_is_asked_again() throws IOException {
+    shop.with(
+        RECORD,
+        shop.text(RECORD)
+            + "pairs:\n  db and redis: {cut-off: accepts, normally: lags, can-disagree: false, may-disagree: false}\n");
+
+    assertThat(typing("y")).contains("The grid says: without redis, \"buy\" stops");
+    assertThat(shop.text(RECORD)).contains("cut-off: refuses");
+  }
+
+  @Test
+  void one_key_rejects_all_guessed_pairs() throws IOException {
+    shop.with(
+        "compose.yaml",
+        shop.text("compose.yaml")
+            .replace("{DATABASE_URL", "{CACHE_URL: \"redis://cache:6379\", DATABASE_URL")
+            .replace("  redis:", "  cache: {image: \"redis:7\"}\n  redis:"));
+
+    assertThat(typing("", "r"))
+        .contains("Pair 1 of 2. Does cache hold")
+        .doesNotContain("Pair 2 of");
+    assertThat(shop.text(RECORD))
+        .containsSubsequence("db and cache:", "rejected: true", "db and redis:", "rejected: true");
   }
 
   @Test
   void a_pair_is_rejected_and_another_is_added() throws IOException {
-    typing("x", "db api.stripe.com", "m");
+    assertThat(typing("n", "db api.stripe.com", "", "f", "", "y"))
+        .contains("without api.stripe.com, a change fails");
+
     assertThat(shop.text(RECORD))
         .containsSubsequence(
             "rejected: true", "between: [db, api.stripe.com]", "may-disagree: false")
@@ -92,6 +122,7 @@ class PairInterviewRunTest {
   @Test
   void the_answers_template_has_the_pairs() throws IOException {
     assertThat(shop.design("--cap", "--answers-template").out())
-        .containsSubsequence("pairs:", "db and redis:", "Is that what you want?", "#may-disagree:");
+        .containsSubsequence(
+            "pairs:", "db and redis:", "May they disagree for good?", "#may-disagree:");
   }
 }

@@ -146,7 +146,7 @@ class PreviewRunTest {
 
   @Test
   void a_row_is_corrected_in_its_cell() throws IOException {
-    typing("correct " + numberOf("when this is down: db") + "\nlate\n");
+    typing("correct " + numberOf("when this is down: api or db") + "\n2\nlate\n");
 
     assertThat(shop.text(RECORD)).contains("late: [db]").doesNotContain("page:");
   }
@@ -172,7 +172,7 @@ class PreviewRunTest {
 
   @Test
   void a_pair_is_added_and_corrected_through_its_own_questions() throws IOException {
-    typing("correct " + numberOf("No fact that is kept twice") + "\ndb api\ny\n\n\n");
+    typing("correct " + numberOf("No fact that is kept twice") + "\ndb api\n\n\n\n\n\n");
     assertThat(shop.text(PAGE)).doesNotContain("No fact that is kept twice");
 
     typing("correct " + numberOf("the two copies") + "\nx\n");
@@ -207,7 +207,7 @@ class PreviewRunTest {
   void an_added_arrow_is_recorded_and_drawn() throws IOException {
     shop.with("compose.yaml", COMPOSE + "  mailer: {image: acme/mailer}\n");
 
-    assertThat(typing("arrow\nnobody\napi\nmailer\nn\ny\n"))
+    assertThat(typing("arrow\nnobody\napi\nmailer\ng\n"))
         .contains("No component has that name.", "api uses: mailer");
     assertThat(shop.text(RECORD)).contains("optional: [mailer]");
     assertThat(regenerated()).contains("[\"mailer\"]");

@@ -8,50 +8,71 @@ import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.assembly.design.PlannedFacts;
 import godmode.core.facts.fact.Attributes;
+import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.interview.AnswerConsequences.Option;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Builds one question about all stores that hold irreplaceable data and for which the repository
- * shows no backup. Answers are recorded by data class, a name for the stores that share their
- * requirements.
+ * Builds one question about all that holds irreplaceable data and for which the repository shows no
+ * backup. Answers about stores are recorded by data class, a name for the stores that share their
+ * requirements, and those about the files of a service in the map.
  */
 final class BackupQuestions {
-
-  /** Further stores are only counted. */
-  private static final int NAMES_MAX = 3;
-
-  /** The path pattern under which the design record says what backs up a data class. */
-  private static final String BACKUP_PATH = Attributes.NAMED_BACKUP.record();
-
-  /** The path pattern under which the design record says whether an absent backup is needed. */
-  private static final String NO_BACKUP_PATH = Attributes.NO_BACKUP.record();
-
   private BackupQuestions() {}
+
+  /** What one answer is about, with the keys of the design record that take it. */
+  private record Subject(String label, List<String> names, String backupPath, String absencePath) {
+    static Subject ofStores(List<Cluster> stores) {
+      String dataClass = stores.get(0).dataClass();
+      return new Subject(
+          stores.size() == 1 ? stores.get(0).id() : dataClass,
+          stores.stream().map(Cluster::id).toList(),
+          DesignRecordKey.of(Attributes.NAMED_BACKUP.record(), dataClass),
+          DesignRecordKey.of(Attributes.NO_BACKUP.record(), dataClass));
+    }
+
+    static Subject ofFiles(String service) {
+      return new Subject(
+          service,
+          List.of("the files of " + service),
+          DesignRecordKey.of("map.*.backup", service),
+          DesignRecordKey.of("map.*.no-backup", service));
+    }
+  }
 
   static List<Question> open(QuestionContext context) {
     Design design = context.design();
-    List<Cluster> stores =
+    List<String> withoutBackup =
         Recoveries.of(design).stream()
             .filter(it -> it.backup() == StoreRecovery.Backup.NOT_FOUND)
-            .flatMap(it -> design.cluster(it.component()).stream())
+            .map(StoreRecovery::component)
+            .toList();
+    List<Cluster> stores =
+        withoutBackup.stream()
+            .flatMap(it -> design.cluster(it).stream())
             // Only data that cannot be made again needs a backup, unlike a cache or an index.
             .filter(store -> StoreRole.of(design, store).equals(Optional.of(StoreRole.RECORD)))
             // A store that is only planned has no files that could show a backup.
             .filter(store -> !PlannedFacts.isPlanned(store))
-            // The user is not asked again once the record has an answer.
-            .filter(
-                store -> context.isMissing(DesignRecordKey.of(NO_BACKUP_PATH, store.dataClass())))
+            .filter(store -> context.isMissing(Subject.ofStores(List.of(store)).absencePath()))
             .toList();
-    if (stores.isEmpty()) {
+    List<Subject> subjects =
+        Stream.concat(
+                Grouping.by(stores.stream(), Cluster::dataClass).map(Subject::ofStores),
+                withoutBackup.stream()
+                    .filter(it -> design.service(it).isPresent())
+                    .map(Subject::ofFiles)
+                    .filter(it -> context.isMissing(it.absencePath())))
+            .toList();
+    if (subjects.isEmpty()) {
       return List.of();
     }
-    List<String> dataClasses = stores.stream().map(Cluster::dataClass).distinct().toList();
     List<Option> options =
         List.of(
             new Option("unknown", "leave it open", "records nothing", Map.of()),
@@ -59,60 +80,61 @@ final class BackupQuestions {
                 "yes",
                 "a backup is made outside this repository",
                 "backup: made outside this repository",
-                values(BACKUP_PATH, dataClasses, "made outside this repository")),
+                values(subjects, Subject::backupPath, "made outside this repository")),
             new Option(
                 "no",
                 "there is none, and one is needed",
-                "no backup: missing",
-                values(NO_BACKUP_PATH, dataClasses, "missing")),
+                "a backup is missing",
+                values(subjects, Subject::absencePath, "missing")),
             new Option(
                 "not-needed",
                 "there is none, and none is needed",
-                "no backup: not needed",
-                values(NO_BACKUP_PATH, dataClasses, "not-needed")));
+                "no backup is needed",
+                values(subjects, Subject::absencePath, "not-needed")),
+            new Option(
+                "here",
+                "yes, this repository sets one up, and it was overlooked",
+                "backup: set up in this repository",
+                values(subjects, Subject::backupPath, "set up in this repository")));
     return List.of(
         context
             .question(
                 "backups",
                 QuestionTopic.BACKUPS,
-                "No backup of " + names(stores) + " was found in this repository. Is there one?",
+                "No backup of "
+                    + SharedPhrases.list(
+                        subjects.stream().flatMap(it -> it.names().stream()).toList())
+                    + " was found in this repository. Is there one?",
                 List.of(),
                 context.brief(stores),
-                dataClasses.stream()
-                    .flatMap(dataClass -> fields(context, dataClass, stores))
-                    .toList())
+                subjects.stream().flatMap(it -> fields(context, it)).toList())
             .with(new AnswerConsequences(List.of(), options, 0)));
   }
 
-  private static String names(List<Cluster> stores) {
-    return SharedPhrases.some(stores.stream().map(Cluster::id).toList(), NAMES_MAX);
-  }
-
   private static Map<String, String> values(
-      String pathPattern, List<String> dataClasses, String value) {
+      List<Subject> subjects, Function<Subject, String> path, String value) {
     Map<String, String> values = new LinkedHashMap<>();
-    dataClasses.forEach(dataClass -> values.put(DesignRecordKey.of(pathPattern, dataClass), value));
+    subjects.forEach(it -> values.put(path.apply(it), value));
     return values;
   }
 
-  private static Stream<QuestionField> fields(
-      QuestionContext context, String dataClass, List<Cluster> allStores) {
-    List<Cluster> stores =
-        allStores.stream().filter(store -> store.dataClass().equals(dataClass)).toList();
-    String label = stores.size() == 1 ? stores.get(0).id() : dataClass;
-    String backupPath = DesignRecordKey.of(BACKUP_PATH, dataClass);
+  private static Stream<QuestionField> fields(QuestionContext context, Subject subject) {
+    String names = SharedPhrases.list(subject.names());
     return Stream.of(
             context
-                .field(backupPath, label + " backup", "What backs up " + names(stores) + "?")
+                .field(
+                    subject.backupPath(),
+                    subject.label() + " backup",
+                    "What backs up " + names + "?")
                 .like("daily snapshots of the host"),
             context
                 .field(
-                    DesignRecordKey.of(NO_BACKUP_PATH, dataClass),
-                    label + " without backup",
-                    "If nothing backs up " + names(stores) + ", is a backup needed?")
+                    subject.absencePath(),
+                    subject.label() + " without backup",
+                    "If nothing backs up " + names + ", is a backup needed?")
                 .of(AnswerChoices.NO_BACKUP)
                 // This field is asked only if the one for the backup stays empty.
-                .when(backupPath, ""))
+                .when(subject.backupPath(), ""))
         .map(draft -> draft.role(QuestionField.Role.OPTIONAL).make());
   }
 }

@@ -5,9 +5,12 @@ import godmode.core.analysis.failure.FailureOutcome;
 import godmode.core.analysis.failure.Fault;
 import godmode.core.analysis.failure.FaultWords;
 import godmode.core.analysis.failure.Loss;
+import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.FunctionBehavior;
+import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.function.WeakStore;
 import godmode.core.analysis.impact.Impact;
+import godmode.core.assembly.design.Design;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.wording.ImpactWords;
 import java.util.Comparator;
@@ -22,8 +25,11 @@ import java.util.stream.Stream;
 final class BehaviorSentences {
   private final FunctionBehavior behavior;
 
-  private BehaviorSentences(FunctionBehavior behavior) {
+  private final Grid grid;
+
+  private BehaviorSentences(FunctionBehavior behavior, Grid grid) {
     this.behavior = behavior;
+    this.grid = grid;
   }
 
   /**
@@ -51,8 +57,8 @@ final class BehaviorSentences {
     }
   }
 
-  static List<Sentence> of(FunctionBehavior behavior) {
-    BehaviorSentences writer = new BehaviorSentences(behavior);
+  static List<Sentence> of(FunctionBehavior behavior, Design design) {
+    BehaviorSentences writer = new BehaviorSentences(behavior, Grid.of(design));
     return Stream.of(writer.onFailure(), writer.loss(), writer.repeat())
         .flatMap(Optional::stream)
         .toList();
@@ -72,9 +78,37 @@ final class BehaviorSentences {
                 : (fault == Fault.MEMBER ? " of " : " with ") + impact.component())
             + " fails, ";
     String effect =
-        (impact.effect() == Impact.Effect.LATE ? "its work " : "it ")
-            + ImpactWords.effect(impact, /* plural= */ false);
+        ofCell(impact)
+            .orElse(
+                (impact.effect() == Impact.Effect.LATE ? "its work " : "it ")
+                    + ImpactWords.effect(impact, /* plural= */ false));
     return Optional.of(new Sentence(condition + effect, impact.evidence().stream().findFirst()));
+  }
+
+  /** The words of the grid's cell, where it says more than an impact can. */
+  private Optional<String> ofCell(Impact impact) {
+    if (impact.component().isEmpty() || impact.effect() == Impact.Effect.UNKNOWN) {
+      return Optional.empty();
+    }
+    Cell cell = grid.cell(behavior.name(), impact.component());
+    boolean certain = impact.certain();
+    return cell.outcome()
+        .filter(unused -> cell.isEstablished())
+        .map(
+            it ->
+                switch (it) {
+                  case STOPS_IN_PART ->
+                      ImpactWords.verb(1, certain, "stop")
+                          + (cell.stopsAtLeastInPart() ? " at least in part" : " in part");
+                  case WRONG_ANSWER ->
+                      ImpactWords.verb(1, certain, "give") + " a wrong or empty answer";
+                  case LOSES_WORK -> (certain ? "can" : "may") + " lose work";
+                  case PARKS_WORK ->
+                      ImpactWords.verb(1, certain, "park") + " the work in an error queue";
+                  case STOPS, LATE, DEGRADED, UNAFFECTED -> "";
+                })
+        .filter(it -> !it.isEmpty())
+        .map(it -> "it " + it);
   }
 
   /**

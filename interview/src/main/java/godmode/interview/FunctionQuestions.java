@@ -120,7 +120,10 @@ public final class FunctionQuestions {
         .filter(it -> functionOf(question).equals(Optional.of(it.name())))
         .findFirst()
         .map(
-            it -> BehaviorSentences.of(it).stream().map(BehaviorSentences.Sentence::cited).toList())
+            it ->
+                BehaviorSentences.of(it, review.shownDesign()).stream()
+                    .map(BehaviorSentences.Sentence::cited)
+                    .toList())
         .map(today -> question.with(new AnswerConsequences(today, full.options(), full.proposed())))
         .orElse(question);
   }
@@ -146,7 +149,7 @@ public final class FunctionQuestions {
 
   private Question question() {
     List<String> sentences = new ArrayList<>(NeedSentences.of(behavior, context.design()));
-    BehaviorSentences.of(behavior).forEach(it -> sentences.add(it.cited()));
+    BehaviorSentences.of(behavior, context.design()).forEach(it -> sentences.add(it.cited()));
     return context
         .question(
             "function " + name,

@@ -10,24 +10,33 @@ import godmode.core.facts.vocabulary.EnumSpelling;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.wording.PairWords;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The open questions about facts that are kept twice. None of them has to be answered. */
 public final class PairQuestions {
+  private static final List<String> HEADS =
+      List.of("When cut off: ", "Normally: ", "Can disagree for good: ");
+
   private PairQuestions() {}
 
   /**
-   * The groups of alike pairs for which nobody has said what is wanted. Only a person's rejection
-   * ends the question.
+   * The groups of alike pairs for which nobody has said what is wanted, or whose answer contradicts
+   * the grid. Only a person's rejection ends the question.
    */
   public static List<List<Pair>> undecided(Design design) {
     return Pairs.alike(
         Pairs.of(design).all().stream()
             .filter(
                 it ->
-                    it.mayDisagree().isEmpty()
+                    (it.mayDisagree().isEmpty() || contradictsGrid(it))
                         && (it.exists().value() || it.exists().author() == Cell.Author.AGENT))
             .toList());
+  }
+
+  /** Whether the grid has changed since a person said what happens when cut off. */
+  public static boolean contradictsGrid(Pair pair) {
+    return !pair.cells().isEmpty() && pair.cutOff().disagreesWith().isPresent();
   }
 
   /** The questions field by field, for an answers file. */
@@ -39,18 +48,19 @@ public final class PairQuestions {
   /**
    * What happens when cut off, what happens normally, and whether the copies can disagree for good.
    */
-  public static List<String> today(Pair pair) {
+  private static List<String> today(Pair pair) {
     return List.of(
-        sentence(
-            "When cut off"
-                + (pair.copies().kind() == Pair.Kind.REPLICAS || !pair.cells().isEmpty()
-                    ? ""
-                    : " from " + pair.copies().through().orElse(pair.copies().last()))
-                + ": "
-                + PairWords.cutOff(pair),
-            pair.cutOff()),
-        sentence("Normally: " + PairWords.normally(pair), pair.normally()),
-        sentence("Can disagree for good: " + PairWords.canDisagree(pair), pair.canDisagree()));
+        sentence(HEADS.get(0) + PairWords.cutOff(pair), pair.cutOff()),
+        sentence(HEADS.get(1) + PairWords.normally(pair), pair.normally()),
+        sentence(HEADS.get(2) + PairWords.canDisagree(pair), pair.canDisagree()));
+  }
+
+  /** The same three answers as the page will give them, without guesses. */
+  public static List<String> stated(Pair pair) {
+    List<String> today = today(pair);
+    return IntStream.range(0, HEADS.size())
+        .mapToObj(i -> pair.answers().get(i).isEstablished() ? today.get(i) : HEADS.get(i) + "?")
+        .toList();
   }
 
   public static String subject(List<Pair> alike) {
@@ -92,7 +102,7 @@ public final class PairQuestions {
                 field(context, alike, Field.CAN_DISAGREE, today.get(2))
                     .of(PairChoices.CAN_DISAGREE)
                     .like(pair.canDisagree().value().toString()),
-                field(context, alike, Field.MAY_DISAGREE, "Is that what you want?")
+                field(context, alike, Field.MAY_DISAGREE, "May they disagree for good?")
                     .of(PairChoices.MAY_DISAGREE))
             .map(QuestionContext.Draft::make)
             .toList();

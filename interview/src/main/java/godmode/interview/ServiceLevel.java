@@ -1,7 +1,6 @@
 package godmode.interview;
 
 import godmode.core.analysis.failure.Loss;
-import godmode.core.assembly.design.Pacelc;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +44,7 @@ record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads,
     return values;
   }
 
-  /** Describes a result of {@link #values} in standard terms, such as RPO, AP and CP. */
+  /** Describes a result of {@link #values} in plain words, with the standard terms beside them. */
   static String terms(Map<String, String> values) {
     List<String> terms = new ArrayList<>();
     values.forEach(
@@ -53,18 +52,18 @@ record ServiceLevel(int failures, Loss loss, boolean serves, boolean staleReads,
             terms.add(
                 switch (field) {
                   case "survives" ->
-                      "tolerates " + SharedPhrases.count(Integer.parseInt(value), "failure");
-                  case "rpo" -> "RPO " + value;
+                      value.equals("0")
+                          ? "may stop"
+                          : "tolerates " + SharedPhrases.count(Integer.parseInt(value), "failure");
+                  case "rpo" ->
+                      value.equals("0s") ? "loses no write (RPO 0s)" : "may lose the last " + value;
                   case "disposable" -> "may lose all";
-                  case "reads" -> value.equals("any") ? "stale reads" : "latest reads";
-                  case "partition" -> value.equals("serve") ? "AP" : "CP";
-                  // The field "else" gives the PACELC class, together with the choice in a
-                  // partition.
-                  default ->
-                      values.containsKey("partition")
-                          ? Pacelc.of(values.containsValue("refuse"), value.equals("consistency"))
-                              .word()
-                          : "prefers " + value;
+                  case "reads" -> value.equals("any") ? "reads may be stale" : "reads are current";
+                  case "partition" ->
+                      value.equals("serve")
+                          ? "writes when cut off (AP)"
+                          : "refuses when cut off (CP)";
+                  default -> "normally prefers " + (value.equals("latency") ? "speed" : value);
                 }));
     return String.join(", ", terms);
   }

@@ -101,7 +101,7 @@ final class StoreQuestions {
   private Question question() {
     List<Option> options = options();
     List<Cluster> stores = risk.stores().stream().map(ReviewedStore::cluster).toList();
-    String storeNames = SharedPhrases.some(stores.stream().map(Cluster::id).toList(), 3);
+    String storeNames = SharedPhrases.list(stores.stream().map(Cluster::id).toList());
     return context
         .question(
             "cap " + dataClass,

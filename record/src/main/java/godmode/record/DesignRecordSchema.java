@@ -209,6 +209,11 @@ public final class DesignRecordSchema {
                   new OneOf(AnswerChoices.STORAGE),
                   "where it really keeps its data"),
               row("map.*.used-by", TEXTS, "all services that use it, or none"),
+              row("map.*.backup", TEXT, "what backs up the files of a service"),
+              row(
+                  "map.*.no-backup",
+                  new OneOf(AnswerChoices.NO_BACKUP),
+                  "that nothing backs up the files of a service, and whether that matters"),
               row("map.*.same-as", TEXT, "the store of which it is only another name"),
               row(
                   "map.*.ignore",

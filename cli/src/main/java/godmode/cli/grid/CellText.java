@@ -6,6 +6,8 @@ import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.vocabulary.SharedPhrases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says a cell in a word, and in sentences. */
 final class CellText {
@@ -22,6 +24,16 @@ final class CellText {
       label += "+";
     }
     return label + mark(cell);
+  }
+
+  /** Explains the two usual marks, and the rarer ones that these cells have. */
+  static String legend(List<Cell> cells) {
+    List<String> labels = cells.stream().map(CellText::label).toList();
+    return "  ? guess  * yours"
+        + Stream.of("@ agent", "! disputed", "+ or wholly", "may = varies")
+            .filter(entry -> labels.stream().anyMatch(it -> it.contains(entry.split(" ", -1)[0])))
+            .map(it -> "  " + it)
+            .collect(Collectors.joining());
   }
 
   private static String mark(Cell cell) {
@@ -51,6 +63,10 @@ final class CellText {
             other ->
                 details.add(
                     "But " + source(other) + " that it " + predicate(other) + place(other) + "."));
+    cell.outcome()
+        .map(OutcomeWords::of)
+        .filter(unused -> cell.author() == Cell.Author.PERSON)
+        .ifPresent(it -> details.add(it.test()));
     return details;
   }
 

@@ -13,7 +13,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the grid shows of a deployment. */
@@ -91,7 +93,28 @@ record GridContent(String deployment, List<Column> columns, List<Row> rows) {
     return names.stream().map(after::indexOf).toList();
   }
 
+  List<Cell> cells() {
+    return rows.stream().flatMap(it -> it.cells().stream()).toList();
+  }
+
   long openCount() {
-    return rows.stream().flatMap(it -> it.cells().stream()).filter(Cell::isOpen).count();
+    return cells().stream().filter(Cell::isOpen).count();
+  }
+
+  /** The page has the rows and columns with something to say, and no guess. */
+  long unknownOnPage() {
+    List<Cell> shown =
+        rows.stream()
+            .filter(it -> it.cells().stream().anyMatch(Cell::isNews))
+            .flatMap(it -> it.cells().stream())
+            .toList();
+    Set<String> functions =
+        shown.stream()
+            .filter(it -> it.isNews() || (it.isEstablished() && it.author() != Cell.Author.FILES))
+            .map(Cell::function)
+            .collect(Collectors.toSet());
+    return shown.stream()
+        .filter(it -> !it.isEstablished() && functions.contains(it.function()))
+        .count();
   }
 }

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 final class GridHelp {
   private static final String OTHER_KEYS =
       """
-      y  confirms the cell              c  confirms the function's column
+      y  confirms the cell, Y its row   c  confirms the function's column
       n  adds a note in your words, such as 'the basket looks empty'
       u  undoes the last change         Backspace takes back your answer
       r  renames the function           m  merges it into another
       a  adds a function or component   x  removes a function or component
-      k  sets the kind (role) of store  i  shows all about the cell and the stores
+      k  makes a store, or sets a role  i  shows all about the cell and the stores
       :  takes a typed command, such as 'all need gateway' or 'correct db'
     Arrows, PgUp, PgDn, Home and End move. / finds a row, and Tab an open cell.
     Enter continues, < goes back, q finishes, and Ctrl-C quits and keeps a draft.
@@ -36,6 +36,8 @@ final class GridHelp {
         .forEach(it -> lines.add("  " + it.key() + "  " + it.predicate()));
     lines.add("The capital letter sets the whole row. The other keys are:");
     lines.addAll(OTHER_KEYS.lines().toList());
+    lines.add("");
+    Stream.of(Outcome.values()).map(OutcomeWords::of).forEach(it -> lines.add(it.test()));
     return lines;
   }
 

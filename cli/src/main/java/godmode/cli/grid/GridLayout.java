@@ -21,18 +21,22 @@ final class GridLayout {
   private static final int CELL_WIDTH_MIN = 10;
 
   private static final int CELL_WIDTH_MAX = 24;
+  private static final int WORD_WIDTH_MAX = 16;
   private static final int HEADING_LINES = 3;
   private static final int DETAIL_LINES = 5;
   private static final int KEY_LINES = 4;
 
-  /** The title, two rules and the keys. */
-  private static final int FRAME_LINES = 3 + KEY_LINES;
+  /** The title, the assumption, two rules and the keys. */
+  private static final int FRAME_LINES = 4 + KEY_LINES;
+
+  private static final String ASSUMPTION =
+      "Assume that only this component is down, for an hour; the rest already runs.";
 
   private final GridState state;
   private final GridContent content;
   private final int width;
   private final int nameWidth;
-  private final int cellWidth;
+  private final int[] cellWidths;
   private final Window shownColumns;
 
   private GridLayout(GridState state, int width) {
@@ -49,8 +53,24 @@ final class GridLayout {
         Math.min(
             Math.max(longestName + 3, "  if this is down ".length()),
             Math.max(width / 2, width - count * CELL_WIDTH_MAX));
-    shownColumns = Window.around(state.column(), (width - nameWidth) / CELL_WIDTH_MIN, count);
-    cellWidth = Math.min(CELL_WIDTH_MAX, (width - nameWidth) / shownColumns.size());
+    int room = width - nameWidth;
+    int[] needed = content.functions().stream().mapToInt(GridLayout::neededWidth).toArray();
+    shownColumns =
+        IntStream.iterate(count, size -> size - 1)
+            .mapToObj(size -> Window.around(state.column(), size, count))
+            .filter(it -> it.size() == 1 || it.indexes().map(i -> needed[i]).sum() <= room)
+            .findFirst()
+            .orElseThrow();
+    int spare = (room - shownColumns.indexes().map(i -> needed[i]).sum()) / shownColumns.size();
+    cellWidths = IntStream.of(needed).map(it -> Math.min(CELL_WIDTH_MAX, it + spare)).toArray();
+  }
+
+  /** The width at which no word of a heading is broken, unless it is unusually long. */
+  private static int neededWidth(String function) {
+    // The first word shares its line with the number of the column.
+    int longestWord =
+        Stream.of(("1." + function).split(" ", -1)).mapToInt(ScreenText::width).max().orElse(0);
+    return Math.max(CELL_WIDTH_MIN, Math.min(longestWord, WORD_WIDTH_MAX) + 1);
   }
 
   static List<String> lines(GridState state, int width, int height) {
@@ -84,7 +104,7 @@ final class GridLayout {
         Window.around(
             state.row(), pageRows(height) + HEADING_LINES - headings.size(), content.rows().size());
     List<String> lines = new ArrayList<>();
-    String legend = "  ? guess  * yours  @ agent  ! disputed";
+    String legend = CellText.legend(content.cells());
     lines.add(
         ScreenText.fit(
                 SharedPhrases.count(content.openCount(), "open cell")
@@ -93,6 +113,7 @@ final class GridLayout {
                     + "'",
                 width - legend.length())
             + legend);
+    lines.add(ASSUMPTION);
     lines.addAll(headings);
     lines.add(
         rule(
@@ -111,7 +132,10 @@ final class GridLayout {
     List<List<String>> names =
         IntStream.range(0, content.columns().size())
             .mapToObj(
-                it -> ScreenText.wrap((it + 1) + " " + content.functions().get(it), cellWidth - 1))
+                it ->
+                    ScreenText.wrap(
+                        (it + 1) + " " + content.functions().get(it),
+                        Math.max(CELL_WIDTH_MIN, cellWidths[it]) - 1))
             .toList();
     int count = Math.min(HEADING_LINES, names.stream().mapToInt(List::size).max().orElse(1));
     // The last line takes the rest of a name, so that a cut is visible.
@@ -127,7 +151,7 @@ final class GridLayout {
                                     .skip(line)
                                     .limit(line == count - 1 ? Long.MAX_VALUE : 1)
                                     .collect(Collectors.joining(" ")),
-                                cellWidth - 1)))
+                                cellWidths[column] - 1)))
         .toList();
   }
 
@@ -155,7 +179,7 @@ final class GridLayout {
     return ScreenText.fit(name, nameWidth)
         + shownColumns
             .indexes()
-            .mapToObj(it -> ScreenText.fit(cell.apply(it), cellWidth))
+            .mapToObj(it -> ScreenText.fit(cell.apply(it), cellWidths[it]))
             .collect(Collectors.joining());
   }
 
@@ -184,8 +208,10 @@ final class GridLayout {
             .map(OutcomeWords::of)
             .map(it -> it.key() + " " + it.label())
             .collect(Collectors.joining("  ")),
-        "Shift: whole row  y/c confirm cell/column  Tab next open  n note  / find row",
-        "Functions: r rename  a add  m merge  x drop",
-        "? all keys  u undo  Enter continues: it keeps the function names, but no guess");
+        "Shift+key sets the row  Confirm guesses: y cell, Y row, c column  Tab next open",
+        "r rename  a add  m merge  x drop  k store  n note  / find  u undo  ? all keys",
+        "Enter continues. The page will show "
+            + SharedPhrases.count(content.unknownOnPage(), "cell")
+            + " as '?', because it states no guess.");
   }
 }

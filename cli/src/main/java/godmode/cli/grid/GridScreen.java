@@ -9,6 +9,7 @@ import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.review.Review;
 import godmode.engine.interview.TopologyCorrectionEditor;
+import godmode.interview.LateCellConflict;
 import godmode.interview.Reply;
 import godmode.templates.text.StoreOverviewText;
 import java.util.ArrayDeque;
@@ -113,6 +114,7 @@ public final class GridScreen {
                   cell.outcome().isEmpty()
                       ? Optional.of("There is no guess to confirm.")
                       : editor.grid().confirm(function, cell.component()));
+      case 'Y' -> edit(() -> editor.grid().confirmRow(cell.component()));
       case 'c' -> edit(() -> editor.grid().confirmColumn(function));
 
       case 'n' ->
@@ -175,6 +177,16 @@ public final class GridScreen {
       history.removeLast();
     }
     state = state.showing(content).saying(message);
+    if (message.isEmpty()) {
+      LateCellConflict.of(editor.grid().design(), state.cell())
+          .ifPresent(
+              it ->
+                  state =
+                      state.saying(
+                          "Conflict: "
+                              + it.loss()
+                              + " Press l if so, or n to note what keeps the work."));
+    }
   }
 
   private void undo() {

@@ -26,8 +26,11 @@ record Picker(
         .ask(screen).stream().findFirst().map(it -> items.get(labels.indexOf(it)));
   }
 
-  static List<String> several(FullScreen screen, String question, List<String> items) {
-    return new Picker(question, items, true, "", 0, List.of()).ask(screen);
+  static <T> List<T> several(
+      FullScreen screen, String question, List<T> items, Function<T, String> label) {
+    List<String> labels = items.stream().map(label).toList();
+    return new Picker(question, labels, true, "", 0, List.of())
+        .ask(screen).stream().map(it -> items.get(labels.indexOf(it))).toList();
   }
 
   private List<String> ask(FullScreen screen) {

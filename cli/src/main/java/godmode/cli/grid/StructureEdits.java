@@ -3,6 +3,8 @@ package godmode.cli.grid;
 import godmode.cli.screen.FullScreen;
 import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.function.UserFunction;
+import godmode.core.assembly.design.Design;
+import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.DeclaredStoreRole;
 import godmode.engine.interview.FunctionEditor;
 import godmode.engine.interview.TopologyCorrectionEditor;
@@ -69,7 +71,12 @@ record StructureEdits(
   Optional<String> setRole() {
     String component = state.cell().component();
     return editor.store(component).isEmpty()
-        ? Optional.of("Only a store has a role.")
+        ? choose(
+            component + " is not a store. Does it keep data?",
+            new Choice(
+                "yes, make it a store",
+                () -> commands.run(function().name(), "add store " + component)),
+            new Choice("no", Optional::empty))
         : Picker.one(
                 screen,
                 "What is the role of " + component + "? A record holds original data.",
@@ -80,13 +87,24 @@ record StructureEdits(
 
   private Optional<String> addFunction() {
     FunctionEditor functions = editor.functions();
+    Design design = editor.grid().design();
+    List<String> services =
+        state.content().components().stream()
+            .filter(
+                it ->
+                    design
+                        .service(it)
+                        .filter(service -> service.type() != ComponentType.EXTERNAL_SERVICE)
+                        .isPresent())
+            .toList();
     List<String> candidates =
         Stream.of(
                 functions.uncovered().stream(),
                 functions.functions().stream()
                     .flatMap(it -> it.members().stream())
                     .map(SystemFunction::name),
-                state.content().components().stream().filter(it -> editor.store(it).isEmpty()))
+                services.stream(),
+                functions.innerRoutes().stream())
             .flatMap(it -> it)
             // The record's lists are separated by commas.
             .filter(it -> !it.contains(","))
@@ -98,8 +116,10 @@ record StructureEdits(
               List<String> covers =
                   Picker.several(
                       screen,
-                      "Which routes, listeners or services belong to '" + name + "'?",
-                      candidates);
+                      "Where does '" + name + "' start? Pick its routes, or else its service.",
+                      candidates,
+                      it ->
+                          services.contains(it) ? it + " (a service; functions can share it)" : it);
               if (!covers.isEmpty()) {
                 functions.add(name, covers);
               }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
+import org.jline.terminal.spi.TerminalExt;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
@@ -15,6 +16,9 @@ import org.jline.utils.InfoCmp.Capability;
  */
 public final class FullScreen implements AutoCloseable {
   private static final Size DEFAULT_SIZE = Size.of(80, 24);
+
+  /** How long a key that was already typed may take to be read. */
+  private static final int TYPED_KEY_MILLIS = 30;
 
   private final Terminal terminal;
   private final Attributes originalAttributes;
@@ -64,6 +68,21 @@ public final class FullScreen implements AutoCloseable {
     Size size = size();
     drawRow(size.getRows() - 1, "Reviewing...", size);
     terminal.flush();
+  }
+
+  /**
+   * Drops the keys that a person typed before this screen appeared, and so meant for something
+   * else. The keys of a virtual terminal are a script, and stay.
+   */
+  public void dropTypedKeys() {
+    boolean isReal = terminal instanceof TerminalExt it && it.getSystemStream() != null;
+    try {
+      while (isReal && terminal.reader().peek(TYPED_KEY_MILLIS) >= 0) {
+        nextKey();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Shows the view, and waits for a key. */

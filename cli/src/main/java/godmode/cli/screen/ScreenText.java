@@ -33,14 +33,19 @@ public final class ScreenText {
         : fit(fit(name, columns / 2).stripTrailing() + end(name, columns - columns / 2), columns);
   }
 
-  /** Breaks at spaces, and inside a word that is longer than a line. Empty text has no lines. */
+  /**
+   * Breaks at spaces. A word that is longer than a line breaks after a slash, or else anywhere.
+   * Empty text has no lines.
+   */
   public static List<String> wrap(String text, int columns) {
     List<String> lines = new ArrayList<>();
     String rest = UntrustedTextEscaper.line(text);
     while (!rest.isEmpty()) {
       int length = start(rest, Math.max(2, columns)).length();
       int space = rest.lastIndexOf(' ', length);
-      int end = length < rest.length() && space > 0 ? space : length;
+      int slash = rest.lastIndexOf('/', length - 1);
+      int end =
+          length == rest.length() ? length : space > 0 ? space : slash > 0 ? slash + 1 : length;
       lines.add(rest.substring(0, end).stripTrailing());
       rest = rest.substring(end).stripLeading();
     }

@@ -87,7 +87,7 @@ class GridLayoutTest {
                 "\n",
                 GridLayout.lines(
                     new GridState(LARGE, 0, 4, "").moved(Control.PAGE_DOWN, 10), 80, 24)))
-        .contains("6 more above", "15 more below", "2 more left", "2 more right");
+        .contains("6 more above", "16 more below", "3 more left", "2 more right");
   }
 
   @Test

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies the {@code map} section of a design record to the topology that the files show. */
@@ -70,8 +71,13 @@ public final class TopologyCorrections {
     names.forEach(corrections::merge);
     names.forEach(corrections::correct);
     names.forEach(corrections::connect);
-    names.forEach(corrections::remove);
+    Set<String> leftOut =
+        names.stream()
+            .filter(it -> declared.text(path(it, "ignore")).equals(Optional.of("true")))
+            .collect(Collectors.toSet());
+    leftOut.forEach(corrections::remove);
     return topology
+        .withoutCodeOf(leftOut)
         .rearranged(List.copyOf(corrections.components.values()), corrections.connections)
         .with(
             topology.deployments().stream()
@@ -252,6 +258,17 @@ public final class TopologyCorrections {
                   StoreRole.from(role) == StoreRole.CACHE,
                   declaredValue.origin());
             });
+    declared
+        .at(path(name, "backup"))
+        .ifPresent(it -> corrected.add(Attributes.NAMED_BACKUP, it.text(), it.origin()));
+    declared
+        .at(path(name, "no-backup"))
+        .ifPresent(
+            it ->
+                corrected.add(
+                    Attributes.NO_BACKUP,
+                    Attributes.NO_BACKUP.parse(it.text()).orElseThrow(),
+                    it.origin()));
     // Nobody but its provider runs a product such as DynamoDB, unless the files deploy it instead
     // of only naming its address. The record can also say that a store is managed.
     declared
@@ -340,12 +357,10 @@ public final class TopologyCorrections {
   }
 
   private void remove(String name) {
-    if (declared.text(path(name, "ignore")).equals(Optional.of("true"))) {
-      components.remove(name);
-      connections =
-          connections.stream()
-              .filter(it -> !it.source().equals(name) && !it.target().equals(name))
-              .toList();
-    }
+    components.remove(name);
+    connections =
+        connections.stream()
+            .filter(it -> !it.source().equals(name) && !it.target().equals(name))
+            .toList();
   }
 }

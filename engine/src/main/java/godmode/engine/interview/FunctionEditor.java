@@ -6,7 +6,10 @@ import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.function.UserFunction;
 import godmode.core.analysis.function.UserFunctions;
 import godmode.core.assembly.design.DeclaredFunction;
+import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.DesignRecordKey;
+import godmode.core.assembly.evidence.DetectedWiring;
+import godmode.core.assembly.evidence.Wiring;
 import godmode.engine.names.TypedComponentNames;
 import godmode.engine.session.Session;
 import godmode.engine.session.SessionAnswers;
@@ -68,6 +71,28 @@ public final class FunctionEditor {
     return entryPoints().stream()
         .filter(entryPoint -> !covered.contains(entryPoint))
         .map(SystemFunction::name)
+        .toList();
+  }
+
+  /**
+   * The routes of the services that only a gateway or another service is known to call. A function
+   * that covers one makes it an entry point.
+   */
+  public List<String> innerRoutes() {
+    Set<List<String>> entered =
+        entryPoints().stream()
+            .flatMap(it -> it.starts().stream())
+            .map(it -> List.of(it.handler(), it.route()))
+            .collect(Collectors.toSet());
+    Design design = session.review().shownDesign();
+    return design.wiring().stream()
+        .map(DetectedWiring::wiring)
+        .filter(Wiring.Entry.class::isInstance)
+        .map(Wiring.Entry.class::cast)
+        .filter(
+            it -> it.kind() == Wiring.EntryKind.ROUTE && design.service(it.handler()).isPresent())
+        .filter(it -> !entered.contains(List.of(it.handler(), it.function())))
+        .map(it -> it.function() + Cover.OF + it.handler())
         .toList();
   }
 

@@ -76,11 +76,11 @@ public final class GridEditor {
   }
 
   public Optional<String> confirm(String function, String component) {
-    return confirm(function, List.of(grid().cell(function, component)));
+    return record(confirming(function, List.of(grid().cell(function, component))));
   }
 
   /** Cells that the files establish are not copied, so that they keep following the code. */
-  private Optional<String> confirm(String function, List<Cell> cells) {
+  private Map<String, String> confirming(String function, List<Cell> cells) {
     Map<String, Optional<Outcome>> answers = new LinkedHashMap<>();
     Map<String, String> values = new LinkedHashMap<>();
     for (Cell cell : cells) {
@@ -91,12 +91,18 @@ public final class GridEditor {
       }
     }
     values.putAll(lists(function, answers));
+    return values;
+  }
+
+  public Optional<String> confirmRow(String component) {
+    Map<String, String> values = new LinkedHashMap<>();
+    grid().row(component).forEach(it -> values.putAll(confirming(it.function(), List.of(it))));
     return record(values);
   }
 
   /** Confirms the cells of today's rows, and says nothing about components that are added later. */
   public Optional<String> confirmColumn(String function) {
-    return confirm(function, grid().column(function));
+    return record(confirming(function, grid().column(function)));
   }
 
   /**

@@ -55,13 +55,20 @@ public final class PageEditor {
   public Optional<String> strike(Entry entry) {
     return entry.original().isEmpty() || entry.state() == PagePreview.State.OUTDATED
         ? Optional.of("This line only reports edits. Restore those to remove it.")
-        : record(Map.of(Field.STRUCK.path(PageEdit.LINES, entry.id()), "true"));
+        : setStruck(entry, "true");
+  }
+
+  private Optional<String> setStruck(Entry entry, String value) {
+    Map<String, String> values = new LinkedHashMap<>();
+    Stream.concat(Stream.of(entry.id()), entry.sharing().stream().map(LineId::toString))
+        .forEach(id -> values.put(Field.STRUCK.path(PageEdit.LINES, id), value));
+    return record(values);
   }
 
   /** Takes back a strike, or else people's words, or else the rejection of a risk. */
   public Optional<String> restore(Entry entry) {
     if (entry.isStruck()) {
-      return record(Map.of(Field.STRUCK.path(PageEdit.LINES, entry.id()), Field.STRUCK.unset()));
+      return setStruck(entry, Field.STRUCK.unset());
     }
     if (edit(entry).hasWords()) {
       return record(section(entry), key(entry), Map.of());

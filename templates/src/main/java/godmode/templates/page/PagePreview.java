@@ -3,6 +3,7 @@ package godmode.templates.page;
 import godmode.core.analysis.function.Cell;
 import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.vocabulary.Grouping;
+import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.risk.Risk;
 import java.util.ArrayList;
@@ -36,9 +37,20 @@ public record PagePreview(List<Entry> entries) {
    *
    * @param id its key in the design record
    * @param original what the analysis says, or the added risk; empty if there is nothing to edit
+   * @param sharing the further outages that the page merges into this row
    */
   public record Entry(
-      Section.Kind section, String id, State state, String text, Optional<Line> original) {
+      Section.Kind section,
+      String id,
+      State state,
+      String text,
+      Optional<Line> original,
+      List<LineId> sharing) {
+    public Entry(
+        Section.Kind section, String id, State state, String text, Optional<Line> original) {
+      this(section, id, state, text, original, List.of());
+    }
+
     public boolean is(LineId.Kind kind) {
       return original.filter(it -> it.id().kind() == kind).isPresent();
     }
@@ -79,8 +91,13 @@ public record PagePreview(List<Entry> entries) {
     List<Entry> entries = new ArrayList<>();
     for (Section section : edits.reworded()) {
       List<Line> printed = edits.printed(section).lines();
-      section.lines().stream()
-          .filter(it -> printed.contains(it) || edits.isStruck(it.id()))
+      Grouping.by(
+              section.lines().stream()
+                  .filter(it -> printed.contains(it) || edits.isStruck(it.id())),
+              it ->
+                  section.kind() == Section.Kind.OUTAGES && it.cells().size() > 1
+                      ? List.of(edits.isStruck(it.id()), it.cells().subList(1, it.cells().size()))
+                      : it)
           .forEach(it -> entries.add(entry(edits, section, it)));
     }
     for (PageEdit edit : edits.outdated()) {
@@ -95,29 +112,34 @@ public record PagePreview(List<Entry> entries) {
     return new PagePreview(entries);
   }
 
-  private static Entry entry(PageEdits edits, Section section, Line line) {
+  private static Entry entry(PageEdits edits, Section section, List<Line> alike) {
+    Line line = alike.get(0);
     LineId id = line.id();
     State struck = edits.isStruckByAgent(id) ? State.STRUCK_BY_AGENT : State.STRUCK;
     return new Entry(
         section.kind(),
         id.toString(),
         edits.isStruck(id) ? struck : State.SHOWN,
-        line.cells().size() == 1 ? line.plain() : row(section.heads(), line),
-        id.kind() == LineId.Kind.OWN_RISK ? Optional.of(line) : edits.original(id.toString()));
+        line.cells().size() == 1 ? line.plain() : row(section.heads(), alike),
+        id.kind() == LineId.Kind.OWN_RISK ? Optional.of(line) : edits.original(id.toString()),
+        alike.stream().skip(1).map(Line::id).toList());
   }
 
   /** No table fits a terminal, so each cell gets a line with its head. Equal cells share one. */
-  private static String row(List<String> heads, Line line) {
+  private static String row(List<String> heads, List<Line> alike) {
+    Line line = alike.get(0);
     List<Text> cells = line.cells();
+    List<Integer> filled =
+        IntStream.range(1, cells.size())
+            .boxed()
+            .filter(it -> !cells.get(it).plain().isEmpty())
+            .toList();
+    List<Integer> news =
+        filled.stream().filter(it -> !isAnsweredAsFine(line, heads.get(it))).toList();
     return heads.get(0)
         + ": "
-        + cells.get(0).plain()
-        + Grouping.by(
-                IntStream.range(1, cells.size())
-                    .boxed()
-                    .filter(it -> !cells.get(it).plain().isEmpty())
-                    .filter(it -> !isAnsweredAsFine(line, heads.get(it))),
-                it -> cells.get(it).plain())
+        + SharedPhrases.joined(alike.stream().map(it -> it.cells().get(0).plain()).toList(), " or ")
+        + Grouping.by((news.isEmpty() ? filled : news).stream(), it -> cells.get(it).plain())
             .map(
                 columns ->
                     "\n"

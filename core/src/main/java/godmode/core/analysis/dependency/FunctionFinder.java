@@ -145,6 +145,7 @@ final class FunctionFinder {
     List<SystemFunction> detectedFunctions = functionsFoundSoFar();
     design.functions().stream()
         .flatMap(it -> it.covers().stream())
+        .map(this::serviceOf)
         .distinct()
         .filter(it -> graph.node(it).isPresent())
         .forEach(
@@ -158,6 +159,15 @@ final class FunctionFinder {
                         service, entrances.accessTo(service), causeOfUncalled(service), List.of()));
               }
             });
+  }
+
+  /** The service whose route an item such as {@code POST /jobs of planner} names; else the item. */
+  private String serviceOf(String cover) {
+    int end = cover.lastIndexOf(Cover.OF);
+    String service = cover.substring(end < 0 ? 0 : end + Cover.OF.length());
+    return end >= 0 && roles.routeNames(service).anyMatch(cover.substring(0, end)::equals)
+        ? service
+        : cover;
   }
 
   /**

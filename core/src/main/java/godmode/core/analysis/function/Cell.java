@@ -55,6 +55,11 @@ public record Cell(
         && (!isEstablished() || author == Author.AGENT || disagreesWith.isPresent());
   }
 
+  /** Whether this cell earns its component a row on the page. */
+  public boolean isNews() {
+    return !note.isEmpty() || isDisputed() || (isEstablished() && isAffected());
+  }
+
   /** Whether an agent contradicts the files, which still count until a person decides. */
   public boolean isDisputed() {
     return author == Author.FILES

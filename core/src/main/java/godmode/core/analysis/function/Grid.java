@@ -7,6 +7,7 @@ import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.Service;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.RuleSubject;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +34,17 @@ public final class Grid {
                 all.stream()
                     .filter(
                         id -> columns.values().stream().anyMatch(it -> it.found(id).isAffected())),
-                all.stream().filter(it -> design.cluster(it).isPresent()),
+                all.stream()
+                    .filter(it -> design.cluster(it).isPresent() && !design.linksTo(it).isEmpty()),
                 all.stream()
                     .filter(
                         it ->
                             design
                                 .service(it)
                                 .filter(service -> isUnlikely(service, design))
-                                .isEmpty()))
+                                .isEmpty())
+                    // A store without a known user is often a bucket for logs.
+                    .sorted(Comparator.comparing(it -> design.cluster(it).isPresent())))
             .flatMap(it -> it)
             .filter(it -> !isTelemetry(it, design));
     components =
@@ -70,12 +74,12 @@ public final class Grid {
                   .allMatch(
                       function ->
                           function.starts().stream()
-                              .flatMap(it -> design.service(it.handler()).stream())
+                              .flatMap(it -> DependencyGraph.of(design).node(it.handler()).stream())
                               .anyMatch(Grid::isDeployed));
     };
   }
 
-  private static boolean isDeployed(Service service) {
+  private static boolean isDeployed(RuleSubject service) {
     return service.facts().mentions(Attributes.ORCHESTRATOR)
         || service.facts().mentions(Attributes.PLATFORM);
   }

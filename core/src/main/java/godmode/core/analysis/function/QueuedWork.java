@@ -14,6 +14,8 @@ import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.ConnectionKind;
 import godmode.core.assembly.evidence.Handler;
+import godmode.core.assembly.evidence.HandlerOption;
+import godmode.core.assembly.evidence.HandlerOptions;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.vocabulary.EdgeType;
 import java.util.ArrayList;
@@ -167,15 +169,36 @@ final class QueuedWork {
    * Empty unless the component is the consumer of a path, or one that its work cannot do without.
    */
   private Optional<Outcome> outcomeAtConsumer(MessagePath path, Step consumer, String component) {
+    boolean isReached = consumer.certain() && (consumer.isStart() || !mayIgnoreMessages(path));
     if (consumer.component().equals(component)) {
       return Optional.of(
           new Outcome(
               path.dropsWithoutConsumer() ? ComponentNeed.Effect.LOST : ComponentNeed.Effect.LATE,
-              consumer.certain()));
+              isReached));
     }
     return Optional.ofNullable(needs(path.receiver().orElseThrow().handler()).get(component))
         .filter(it -> it.type() == EdgeType.WAITS && consumer.type() == EdgeType.QUEUED)
-        .map(it -> new Outcome(effect(FailedWork.of(path)), consumer.certain() && it.certain()));
+        .map(it -> new Outcome(effect(FailedWork.of(path)), isReached && it.certain()));
+  }
+
+  /**
+   * Whether the consumer gets all that several handlers publish to an exchange. It then picks the
+   * kinds of message in its own code, which is not followed.
+   */
+  private boolean mayIgnoreMessages(MessagePath path) {
+    HandlerOptions subscription = path.receiver().orElseThrow().options();
+    boolean isUnfiltered =
+        !subscription.names(HandlerOption.EXCHANGE).isEmpty()
+            && subscription.names(HandlerOption.BINDING).stream()
+                .allMatch(it -> it.isEmpty() || it.equals("#"));
+    return isUnfiltered
+        && paths.stream()
+                .filter(it -> it.receiver().equals(path.receiver()))
+                .flatMap(it -> it.sends().stream())
+                .map(it -> it.handler().trigger().at())
+                .distinct()
+                .count()
+            > 1;
   }
 
   /** What the work on one message needs. */

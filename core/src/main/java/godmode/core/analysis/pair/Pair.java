@@ -83,6 +83,11 @@ public record Pair(
       return between.get(0);
     }
 
+    /** The place that a writer must reach after the original: the broker, or else the copy. */
+    public String next() {
+      return through.orElse(last());
+    }
+
     public String last() {
       return between.get(between.size() - 1);
     }

@@ -44,13 +44,25 @@ final class PairCells {
     return writers;
   }
 
-  /** The established cells of the known writers for the place that they write next. */
+  /**
+   * The established cells of the known writers for the place that they write next. If no writer is
+   * known, the functions that use both places and may write stand in for them.
+   */
   List<Cell> deciding() {
-    return ofWriters(next()).filter(Cell::isEstablished).toList();
+    // The grid is about whole components, and says nothing about a cut between the members of one.
+    Stream<Cell> cells =
+        writers.isEmpty() && copies.kind() != Pair.Kind.REPLICAS
+            ? grid.functions().stream()
+                .filter(
+                    it -> !it.isReadOnly() && uses(it, copies.first()) && uses(it, copies.next()))
+                .map(it -> grid.cell(it.name(), copies.next()))
+            : ofWriters(copies.next());
+    return cells.filter(Cell::isEstablished).toList();
   }
 
-  private String next() {
-    return copies.through().orElse(copies.last());
+  private boolean uses(UserFunction function, String component) {
+    Cell cell = grid.cell(function.name(), component);
+    return cell.isEstablished() && cell.isAffected();
   }
 
   /** A cell by which a function loses the work that would have updated the second copy. */
@@ -59,7 +71,7 @@ final class PairCells {
     if (copies.kind() != Pair.Kind.QUEUED_WORK && copies.through().isEmpty()) {
       return Optional.empty();
     }
-    return Stream.of(next(), copies.last())
+    return Stream.of(copies.next(), copies.last())
         .flatMap(this::ofWriters)
         .filter(it -> it.says(Outcome.LOSES_WORK))
         .findFirst()
@@ -85,8 +97,8 @@ final class PairCells {
       return Optional.empty();
     }
     return Stream.concat(
-            ofWriters(next()),
-            grid.row(next()).stream()
+            ofWriters(copies.next()),
+            grid.row(copies.next()).stream()
                 .filter(it -> grid.cell(it.function(), copies.first()).isAffected()))
         .filter(Cell::isAffected)
         .findFirst()

@@ -43,9 +43,7 @@ public final class Recoveries {
     List<StoreRecovery> recoveries = new ArrayList<>();
     for (Cluster store : design.clusters()) {
       List<Precaution.Backup> backups = backupsOf(design, store);
-      // The design record says that this store needs no backup, and none is made.
-      if (store.fact(Attributes.NO_BACKUP).value().equals(Optional.of(BackupAbsence.NOT_NEEDED))
-          && backups.stream().noneMatch(Precaution.Backup::isMade)) {
+      if (goesWithoutBackup(store, backups)) {
         continue;
       }
       // Having a backup is itself a sign that the store holds data of record.
@@ -60,9 +58,18 @@ public final class Recoveries {
       }
     }
     for (Service service : StoresOfRecord.applications(design)) {
-      recoveries.add(recovery(design, service, backupsOf(design, service)));
+      List<Precaution.Backup> backups = backupsOf(design, service);
+      if (!goesWithoutBackup(service, backups)) {
+        recoveries.add(recovery(design, service, backups));
+      }
     }
     return List.copyOf(recoveries);
+  }
+
+  /** Whether the design record says that no backup is needed, and none is made. */
+  private static boolean goesWithoutBackup(RuleSubject store, List<Precaution.Backup> backups) {
+    return store.fact(Attributes.NO_BACKUP).value().equals(Optional.of(BackupAbsence.NOT_NEEDED))
+        && backups.stream().noneMatch(Precaution.Backup::isMade);
   }
 
   private static StoreRecovery recovery(

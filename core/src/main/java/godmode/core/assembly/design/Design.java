@@ -370,6 +370,7 @@ public record Design(
         installations,
         wiring,
         others,
-        dismissed);
+        dismissed,
+        pairs);
   }
 }

@@ -4,6 +4,7 @@ import godmode.core.facts.fact.SourceLocation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -165,6 +166,26 @@ public record Topology(
         deployments,
         installations,
         wiring);
+  }
+
+  /** The same topology without what was found in the code of these components. */
+  public Topology withoutCodeOf(Set<String> owners) {
+    return new Topology(
+        classification,
+        components,
+        connections,
+        topics,
+        guards.stream().filter(it -> !owners.contains(it.owner())).toList(),
+        flows.stream().filter(it -> !owners.contains(it.owner())).toList(),
+        environments,
+        unread,
+        chartValueOrigins,
+        possibleConnections,
+        deployments,
+        installations,
+        wiring.stream()
+            .filter(it -> !(it.wiring() instanceof Handler code && owners.contains(code.owner())))
+            .toList());
   }
 
   /** The same topology, divided into these deployments. */

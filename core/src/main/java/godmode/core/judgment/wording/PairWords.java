@@ -48,10 +48,12 @@ public final class PairWords {
   }
 
   public static String cutOff(Pair pair) {
+    String without =
+        pair.copies().kind() == Pair.Kind.REPLICAS ? "" : "without " + pair.copies().next() + ", ";
     return switch (pair.cutOff().value()) {
-      case ACCEPTS -> detail(pair.cutOff(), "accepts work") + " (A)";
+      case ACCEPTS -> detail(pair.cutOff(), without + "a change is accepted") + " (A)";
       case REFUSES ->
-          detail(pair.cutOff(), "the request fails") + (pair.isCapChoice() ? " (C)" : "");
+          detail(pair.cutOff(), without + "a change fails") + (pair.isCapChoice() ? " (C)" : "");
       case MIXED -> pair.cutOff().detail() + (pair.isCapChoice() ? " (A and C)" : "");
     };
   }
