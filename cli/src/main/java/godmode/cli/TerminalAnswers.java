@@ -235,6 +235,7 @@ final class TerminalAnswers implements AnswerSource, AutoCloseable {
     }
     PreviewActions actions = new PreviewActions(editor, dialog(), it -> correctCells(editor, it));
     if (hasFullScreen()) {
+      new OwnFixPrompts(editor, dialog()).askAll();
       return new PreviewScreen(actions).confirm(this) == 0;
     }
     new PreviewPrompts(actions).confirm();

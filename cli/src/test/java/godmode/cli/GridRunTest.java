@@ -178,6 +178,54 @@ class GridRunTest {
   }
 
   @Test
+  void the_fix_for_lost_work_is_typed_before_the_preview() throws IOException {
+    shop.with(RECORD, answered("may-lose: true"));
+    type("\r\rSend through an outbox\r" + ENTERS);
+    assertThat(shop.text("docs/distributed/shop-cap-analysis.md"))
+        .contains("can lose work.** Send through an outbox.");
+
+    shop.with(RECORD, answered("may-lose: false"));
+    type("\r\rRetry the call\r" + ENTERS);
+    assertThat(shop.text("docs/distributed/shop-cap-analysis.md"))
+        .contains("Retry the call.")
+        .doesNotContain("Keep the work in an outbox");
+  }
+
+  /** A record that leaves no question open. */
+  private static String answered(String promise) {
+    return """
+        schema: 1
+        functions:
+          order: {covers: [orders], %s, without: {loses-work: [search]}}
+        map:
+          jobs: {ignore: true}
+        data:
+          orders: {stores: [db], backup: snapshots, survives: 0}
+        """
+        .formatted(promise);
+  }
+
+  @Test
+  void a_function_starts_at_a_route_of_a_service_that_another_one_calls() throws IOException {
+    shop.with(
+            "compose.yaml",
+            shop.text("compose.yaml").replace("image: \"acme/search:1\"", "build: search"))
+        .with("search/Dockerfile", "FROM python:3\n")
+        .with("search/requirements.txt", "flask\n")
+        .with(
+            "search/app.py",
+            """
+            from flask import Flask
+            app = Flask(__name__)
+            @app.get("/hits")
+            def hits():
+                return "none"
+            """);
+
+    assertThat(gridAfter("a\rfind\rhits\r")).contains("3 find", "Covers: GET /hits of search");
+  }
+
+  @Test
   void a_row_is_found_by_a_part_of_its_name() throws IOException {
     assertThat(gridAfter("/ob\r")).contains("> jobs");
   }

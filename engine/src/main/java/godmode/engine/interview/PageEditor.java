@@ -92,10 +92,14 @@ public final class PageEditor {
   /** An empty risk under a name that the record does not use yet. */
   public PageEdit newRisk() {
     int number = 1;
-    while (declared().keys(PageEdit.RISKS).contains("risk-" + number)) {
+    while (hasRisk("risk-" + number)) {
       number++;
     }
     return PageEdit.of(declared(), PageEdit.RISKS, "risk-" + number);
+  }
+
+  public boolean hasRisk(String name) {
+    return declared().keys(PageEdit.RISKS).contains(name);
   }
 
   /** Adds or replaces a risk of people's own. Either the text or the fix may be empty. */

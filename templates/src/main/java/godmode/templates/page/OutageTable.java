@@ -32,7 +32,7 @@ final class OutageTable {
     this.grid = context.grid();
     this.components =
         grid.components().stream()
-            .filter(it -> grid.row(it).stream().anyMatch(OutageTable::isNews))
+            .filter(it -> grid.row(it).stream().anyMatch(Cell::isNews))
             .toList();
     this.functions =
         grid.functions().stream()
@@ -55,14 +55,8 @@ final class OutageTable {
         hasNews ? rows.stream().map(this::row) : Stream.empty());
   }
 
-  private static boolean isNews(Cell cell) {
-    return !cell.note().isEmpty()
-        || cell.isDisputed()
-        || (cell.isEstablished() && cell.isAffected());
-  }
-
   private boolean isShown(Cell cell) {
-    return isNews(cell) || (cell.isEstablished() && cell.author() != Cell.Author.FILES);
+    return cell.isNews() || (cell.isEstablished() && cell.author() != Cell.Author.FILES);
   }
 
   /** Says what the cells overrule, once for all that overrule the same conclusion. */
