@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -207,22 +208,27 @@ class GridRunTest {
 
   @Test
   void a_function_starts_at_a_route_of_a_service_that_another_one_calls() throws IOException {
-    shop.with(
-            "compose.yaml",
-            shop.text("compose.yaml").replace("image: \"acme/search:1\"", "build: search"))
-        .with("search/Dockerfile", "FROM python:3\n")
-        .with("search/requirements.txt", "flask\n")
-        .with(
-            "search/app.py",
-            """
-            from flask import Flask
-            app = Flask(__name__)
-            @app.get("/hits")
-            def hits():
-                return "none"
-            """);
+    for (String service : List.of("orders", "search")) {
+      shop.with(
+              "compose.yaml",
+              shop.text("compose.yaml")
+                  .replaceFirst("image: \"?acme/" + service + ":1\"?", "build: " + service))
+          .with(service + "/Dockerfile", "FROM python:3\n")
+          .with(service + "/requirements.txt", "flask\n")
+          .with(
+              service + "/app.py",
+              """
+              from flask import Flask
+              app = Flask(__name__)
+              @app.get("/%s")
+              def read():
+                  return "none"
+              """
+                  .formatted(service));
+    }
 
-    assertThat(gridAfter("a\rfind\rhits\r")).contains("3 find", "Covers: GET /hits of search");
+    assertThat(gridAfter("a\rfind\rGET /search\r"))
+        .contains("3 find", "Covers: GET /search of search");
   }
 
   @Test
