@@ -208,27 +208,31 @@ class GridRunTest {
 
   @Test
   void a_function_starts_at_a_route_of_a_service_that_another_one_calls() throws IOException {
-    for (String service : List.of("orders", "search")) {
-      shop.with(
-              "compose.yaml",
-              shop.text("compose.yaml")
-                  .replaceFirst("image: \"?acme/" + service + ":1\"?", "build: " + service))
-          .with(service + "/Dockerfile", "FROM python:3\n")
+    shop.without(RECORD)
+        .with(
+            "compose.yaml",
+            """
+            services:
+              web: {build: web, ports: ["80:80"], environment: {JOBS_URL: "http://jobs:80"}}
+              jobs: {build: jobs, environment: {DATABASE_URL: "postgres://db/app"}}
+              db: {image: "postgres:17"}
+            """);
+    for (String service : List.of("web", "jobs")) {
+      shop.with(service + "/Dockerfile", "FROM python:3\n")
           .with(service + "/requirements.txt", "flask\n")
           .with(
               service + "/app.py",
               """
               from flask import Flask
               app = Flask(__name__)
-              @app.get("/%s")
-              def read():
-                  return "none"
+              @app.post("/%s")
+              def write():
+                  return "done"
               """
                   .formatted(service));
     }
 
-    assertThat(gridAfter("a\rfind\rGET /search\r"))
-        .contains("3 find", "Covers: GET /search of search");
+    assertThat(gridAfter("a\rplan\rPOST /jobs\r")).contains("2 plan", "Covers: POST /jobs of jobs");
   }
 
   @Test
