@@ -63,6 +63,8 @@ public final class TransitionScore {
         return "dangerous";
       } else if (all.unjudged().stream().anyMatch(it -> isNamed.test(it.component()))) {
         return "check this";
+      } else if (all.found().stream().anyMatch(it -> isNamed.test(it.component()))) {
+        return "note";
       }
       return all.safe().stream().anyMatch(it -> isNamed.test(it.component())) ? "SAFE" : "MISSED";
     }

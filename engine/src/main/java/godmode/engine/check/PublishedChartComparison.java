@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,7 +138,7 @@ final class PublishedChartComparison {
           .filter(it -> !(claimsWithDefaults.contains(it.topic()) && warnsOf(it.component())))
           .filter(it -> reported.add(key(it)))
           .forEach(it -> found.add(it.assuming(assumption, inRepository)));
-      Stream.concat(transitions.unjudged().stream(), droppedStores(before, after, transitions))
+      transitions.unjudged().stream()
           .filter(it -> !isInDanger(it.component()) && reported.add(key(it)))
           .forEach(
               it ->
@@ -150,27 +149,6 @@ final class PublishedChartComparison {
                           assumption + it.why(),
                           inRepository.apply(it.at()))));
     }
-  }
-
-  /** The users of a chart do not expect an upgrade to stop their database, even if it stays. */
-  private Stream<UnjudgedChange> droppedStores(Revision before, Revision after, Transitions said) {
-    return before.installations().stream()
-        .filter(old -> old.server().isPresent() && !old.storage().isEmpty())
-        .filter(
-            old ->
-                after.installations().stream().noneMatch(it -> it.product().equals(old.product())))
-        .filter(old -> !warnsOf(old.component()))
-        .filter(
-            old -> said.unjudged().stream().noneMatch(it -> it.component().equals(old.component())))
-        .map(
-            old ->
-                new UnjudgedChange(
-                    old.environment(),
-                    old.component(),
-                    "the chart no longer runs it; check that its users are told to move the data in "
-                        + old.storage().get(0).label()
-                        + " first",
-                    SourceLocation.startOf(ASSUMED_VALUES)));
   }
 
   private boolean isStore(ExternalChart subchart) {

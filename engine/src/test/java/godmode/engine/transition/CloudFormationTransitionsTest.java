@@ -49,7 +49,7 @@ class CloudFormationTransitionsTest {
     assertThat(change(retained, retained.replace("Ledger", "Books")))
         .containsExactly(
             "starts-empty: books starts empty on the AWS::RDS::DBInstance Books; its data stays in"
-                + " the AWS::RDS::DBInstance Ledger");
+                + " the AWS::RDS::DBInstance Ledger; check the plan or the rendered objects");
   }
 
   @Test

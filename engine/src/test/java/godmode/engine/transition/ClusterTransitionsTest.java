@@ -78,7 +78,7 @@ class ClusterTransitionsTest {
     assertThat(shrink(4, 3, ClusterTransitionsTest::kafka))
         .containsExactly(
             "not judged: members are removed, and the files do not show whether their data was"
-                + " moved");
+                + " moved; check that before you apply it");
   }
 
   @Test

@@ -41,7 +41,7 @@ class ComposeTransitionsTest {
           ./pg     | ./a/../pg/ |                                    |
           ./pg     | ${PG:-./pg} |                                   |
           ./pg     | ./data/pg |                                     | starts-empty: db starts empty on the folder stack/data/pg; its data stays in the folder stack/pg
-          data     | pg        | volumes: {pg: {external: true}}     | not judged: it moves from the volume data to the volume pg, whose contents the files do not show
+          data     | pg        | volumes: {pg: {external: true}}     | not judged: it moves from the volume data to the volume pg, whose contents the files do not show; check that the data is there
           """)
   void judges_a_change_of_the_mount_source(
       String before, String after, String more, String expected) {
@@ -69,7 +69,7 @@ class ComposeTransitionsTest {
                 Map.of("compose.yaml", "name: shop\n" + database("data"))))
         .singleElement()
         .asString()
-        .startsWith("not judged: the project name may change");
+        .startsWith("not judged: setting the project name to shop may replace the volume data;");
   }
 
   @Test
@@ -106,7 +106,8 @@ class ComposeTransitionsTest {
     String mysql =
         database("data").replace("postgres:16", "mysql:8.4").replace("postgresql/data", "mysql");
     assertThat(describe(Map.of(FILE, database("data")), Map.of(FILE, mysql)))
-        .containsExactly("not judged: another product takes over the volume data");
+        .containsExactly(
+            "not judged: another product takes over the volume data, and may not read or may overwrite its files; check how the data gets there");
   }
 
   @Test
@@ -127,7 +128,9 @@ class ComposeTransitionsTest {
     assertThat(
             describe(
                 Map.of(FILE, database("data")), Map.of(FILE, "services:\n  web: {image: nginx}\n")))
-        .isEmpty();
+        .singleElement()
+        .asString()
+        .startsWith("not judged: it is removed, and nothing uses its data");
   }
 
   @Test

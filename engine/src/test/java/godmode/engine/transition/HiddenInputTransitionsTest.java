@@ -110,7 +110,7 @@ class HiddenInputTransitionsTest {
     assertThat(results(flux("pages", spec, "site"), flux("articles", spec, "site")))
         .containsExactly(
             "check it moves from the claim wiki/pages to the claim wiki/articles, whose contents"
-                + " the files do not show");
+                + " the files do not show; check that the data is there");
   }
 
   @Test

@@ -141,7 +141,7 @@ class KubernetesTransitionsTest {
     assertThat(edit(LEDGER, "2Gi", "'${SIZE}'"))
         .containsExactly(
             "not judged: spec.volumeClaimTemplates[0].spec.resources.requests.storage may"
-                + " change, and the files do not show both values");
+                + " change, which may be refused or lose data; the files do not show both values, so compare them");
   }
 
   @Test
@@ -220,7 +220,7 @@ class KubernetesTransitionsTest {
     assertThat(edit(WIKI, "pages", "articles"))
         .containsExactly(
             "not judged: it moves from the claim pages to the claim articles, whose"
-                + " contents the files do not show");
+                + " contents the files do not show; check that the data is there");
   }
 
   @Test
@@ -242,7 +242,7 @@ class KubernetesTransitionsTest {
     assertThat(edit(CLUSTER, CLUSTER, restored))
         .containsExactly(
             "not judged: it moves from the storage of the Cluster shop/orders to the"
-                + " storage of the Cluster shop/sales, whose contents the files do not show");
+                + " storage of the Cluster shop/sales, whose contents the files do not show; check that the data is there");
   }
 
   @Test

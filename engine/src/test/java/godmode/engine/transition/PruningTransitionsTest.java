@@ -133,7 +133,8 @@ class PruningTransitionsTest {
     Map<String, String> listed = with(FLUX, list, "resources: [wiki.yaml, claim.yaml]");
     Map<String, String> remote = edited(listed, list, "claim.yaml", "'https://example.com/claims'");
     assertThat(describe(listed, with(remote, CLAIM, "")))
-        .containsExactly("not judged: the files no longer show whether it keeps the claim pages");
+        .containsExactly(
+            "not judged: the files no longer show whether it keeps the claim pages; check the plan or the rendered objects");
   }
 
   @Test
@@ -142,7 +143,10 @@ class PruningTransitionsTest {
     Map<String, String> files =
         with(with(FLUX, "site/ledger.yaml", LEDGER), "site/namespace.yaml", namespace);
     Map<String, String> without = with(files, "site/ledger.yaml", "");
-    assertThat(describe(files, without)).isEmpty();
+    assertThat(describe(files, without))
+        .singleElement()
+        .asString()
+        .startsWith("not judged: it is removed, and nothing uses its data");
     assertThat(describe(files, with(without, "site/namespace.yaml", "")))
         .containsExactly(
             "destroys: applying this deletes the claim bank/tables-ledger-0 with its data:"
@@ -179,7 +183,7 @@ class PruningTransitionsTest {
     assertThat(removingClaim(edited(files, APPLIER, "prune: true", "")))
         .containsExactly(
             "not judged: the claim web/pages is removed, and may be deleted: that depends"
-                + " on whether somebody syncs with pruning");
+                + " on whether somebody syncs with pruning; check that its data is not needed");
     assertThat(describe(files, PLAIN))
         .containsExactly(
             "destroys: applying this deletes the claim web/pages with its data: the change"
@@ -237,6 +241,9 @@ class PruningTransitionsTest {
                 + " Flux prunes the HelmRelease events with everything in it, and the StorageClass"
                 + " disk has the reclaim policy Delete");
     String kept = release + "  values: {persistence: {resourcePolicy: keep}}";
-    assertThat(describe(with(FLUX, "site/events.yaml", kept), FLUX)).isEmpty();
+    assertThat(describe(with(FLUX, "site/events.yaml", kept), FLUX))
+        .singleElement()
+        .asString()
+        .startsWith("not judged: it is removed, and nothing uses its data");
   }
 }

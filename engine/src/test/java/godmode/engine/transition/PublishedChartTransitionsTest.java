@@ -210,8 +210,8 @@ class PublishedChartTransitionsTest {
     assertThat(transitions.unjudged())
         .map(it -> it.at() + " " + it.why())
         .containsExactly(
-            "Chart.yaml:1 with bundled set, the chart no longer runs it; check that its users are"
-                + " told to move the data in the claim data-wiki-postgresql-0 first");
+            "Chart.yaml:5 with bundled set, it is removed, and nothing uses its data in the claim"
+                + " data-wiki-postgresql-0 any more; check that this has been moved or is not needed");
   }
 
   @Test

@@ -179,6 +179,37 @@ class ThreeAnswersTest {
             "not judged: its release is removed or renamed, and Helm deletes the claims that a chart creates itself; check which ones this release owns");
   }
 
+  @Test
+  void a_removed_store_or_claim_must_be_checked_even_if_nothing_is_known_to_delete_it() {
+    String stack = "services: {web: {image: nginx}, %s}\nvolumes: {rows: {}}\n";
+    String store = "db: {image: 'mongo:7.0', volumes: ['rows:/data/db']}";
+    assertThat(
+            new TwoRevisions(folder)
+                .describe(
+                    Map.of("compose.yaml", stack.formatted(store)),
+                    Map.of("compose.yaml", stack.formatted(""))))
+        .containsExactly(
+            "not judged: it is removed, and nothing uses its data in the volume rows any more; check that this has been moved or is not needed");
+    String claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: pages}\n---\n";
+    String wiki = WORKLOAD.formatted("", "acme/wiki:1.0.0", "/srv/pages", CLAIM);
+    assertThat(describe(claim + wiki, RELEASE.formatted("proxy", "1.0.0", "")))
+        .containsExactly(
+            "not judged: the claim pages is removed from the files, and a tool that prunes may delete it; check how they are applied");
+    assertThat(describe(claim + wiki, claim)).isEmpty();
+  }
+
+  @Test
+  void the_resource_of_an_unknown_operator_holds_data_if_it_runs_a_store() {
+    String old =
+        "apiVersion: acme.example/v1\nkind: Rows\nmetadata: {name: db}\nspec: {image: 'postgres:13.6'}\n";
+    assertThat(describe(old, old.replace("13.6", "14.2")))
+        .singleElement()
+        .asString()
+        .startsWith("not judged: its image changes from postgres:13.6 to 14.2,");
+    String proxy = old.replace("postgres", "nginx");
+    assertThat(describe(proxy, proxy.replace("13.6", "14.2"))).isEmpty();
+  }
+
   private List<String> release(String chart, String before, String after, String values) {
     return describe(
         RELEASE.formatted(chart, before, values), RELEASE.formatted(chart, after, values));

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  * @param findings the findings with its cause that are printed in full below it
  */
 public record ChangeEntry(Consequence row, List<String> details, List<Finding> findings) {
+  private static final int ENVIRONMENTS_MAX = 5;
+
   static ChangeEntry of(Problem problem) {
     List<String> details = new ArrayList<>();
     for (Consequence other : problem.consequences().subList(1, problem.consequences().size())) {
@@ -100,11 +102,14 @@ public record ChangeEntry(Consequence row, List<String> details, List<Finding> f
 
   /** The environments in brackets after a space, unless it is only the default one. */
   static String where(List<Environment> environments) {
-    return environments.stream().allMatch(Environment.DEFAULT::equals)
-        ? ""
-        : environments.stream()
-            .map(Environment::name)
-            .collect(Collectors.joining(", ", " [in ", "]"));
+    if (environments.stream().allMatch(Environment.DEFAULT::equals)) {
+      return "";
+    }
+    int others = environments.size() - ENVIRONMENTS_MAX;
+    return environments.stream()
+        .limit(ENVIRONMENTS_MAX)
+        .map(Environment::name)
+        .collect(Collectors.joining(", ", " [in ", others > 0 ? " and " + others + " more]" : "]"));
   }
 
   private static String tag(Finding finding) {

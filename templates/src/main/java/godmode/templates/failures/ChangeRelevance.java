@@ -23,7 +23,7 @@ public final class ChangeRelevance {
   public static boolean isWorthAComment(Review review, ReportRequest request) {
     return review.isDefective()
         || !request.gate().newFindings(review.findings()).isEmpty()
-        || request.transitions().found().stream().anyMatch(it -> it.effect().isDangerous())
+        || !request.transitions().found().isEmpty()
         || !request.transitions().unjudged().isEmpty()
         || request
             .changes()

@@ -166,7 +166,10 @@ final class AbandonedStorage {
     unreadableLocation.ifPresent(
         location ->
             verdicts.cannotJudge(
-                "the files no longer show whether it keeps " + storage.label(), location));
+                "the files no longer show whether it keeps "
+                    + storage.label()
+                    + "; check the plan or the rendered objects",
+                location));
     return unreadableLocation.isEmpty();
   }
 
@@ -239,12 +242,13 @@ final class AbandonedStorage {
       verdicts.add(Effect.STARTS_EMPTY, isCertain, topic, values, message, steps, evidence, former);
     } else if (isAbandoned) {
       verdicts.cannotJudge(
-          "it moves from %s to %s, whose contents the files do not show"
+          "it moves from %s to %s, whose contents the files do not show; check that the data is there"
               .formatted(storage.label(), replacement.orElseThrow().label()),
           citedLocation);
     } else if (!isKept) {
       verdicts.cannotJudge(
-          Sentences.because(storage.label() + " is removed, and may be deleted", fate.because()),
+          Sentences.because(storage.label() + " is removed, and may be deleted", fate.because())
+              + "; check that its data is not needed",
           citedLocation);
     }
   }

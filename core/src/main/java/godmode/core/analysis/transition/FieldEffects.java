@@ -1,5 +1,6 @@
 package godmode.core.analysis.transition;
 
+import godmode.core.assembly.evidence.SourceFileKind;
 import godmode.core.facts.resource.Deletion;
 import godmode.core.facts.resource.FieldRule.Behavior;
 import godmode.core.facts.resource.Resource;
@@ -119,13 +120,18 @@ record FieldEffects(Verdicts verdicts) {
       // Transitions reports unpredictable changes, whether or not their values are known.
     } else if (behavior != Behavior.UNPREDICTABLE && behavior != Behavior.PATCH) {
       verdicts.cannotJudge(
-          change.name() + " may change, and the files do not show both values", change.at());
+          change.name()
+              + " may change, which may be refused or lose data; the files do not show both values, so compare them",
+          change.at());
     }
   }
 
   private void mayReplace(FieldChange change, String resourceLabel) {
     verdicts.cannotJudge(
-        change.leadingTo("may replace " + resourceLabel) + "; check the plan or change set",
+        change.leadingTo("may replace " + resourceLabel)
+            + (verdicts.subject().source().platform() == SourceFileKind.CLOUD
+                ? "; check the plan or change set"
+                : "; compare with the value that it runs with"),
         change.origin());
   }
 

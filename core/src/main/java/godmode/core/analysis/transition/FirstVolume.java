@@ -44,7 +44,10 @@ record FirstVolume(Revision before, Revision after) {
       boolean isNew = AbandonedStorage.same(storage, old).isEmpty();
       if (isNew && (storage.isPrefilled() || storage.presence() == Resource.Presence.REFERENCED)) {
         verdicts.cannotJudge(
-            "its data moves to " + storage.label() + ", whose contents the files do not show", at);
+            "its data moves to "
+                + storage.label()
+                + ", whose contents the files do not show; check that the data is there",
+            at);
       } else {
         verdicts
             .optIn()

@@ -202,7 +202,9 @@ final class ServerEffects {
     }
     if (!sharesGuide(change)) {
       verdicts.cannotJudge(
-          "another product takes over " + keptStorage.get().label(), change.after().at());
+          "another product takes over %s, and may not read or may overwrite its files; check how the data gets there"
+              .formatted(keptStorage.get().label()),
+          change.after().at());
       return;
     }
     // FOLDER is the data directory's path within its volume, and is unset if it is on none. Such
@@ -269,7 +271,7 @@ final class ServerEffects {
         verdicts.cannotJudge(whyUndecided(undecidedRules.get(0)), place(undecidedRules.get(0)));
       } else if (isMoved == Truth.MAYBE && !isMoveExplained) {
         verdicts.cannotJudge(
-            "its data directory may move, and the files do not show both places",
+            "its data directory may move, so that it starts empty; check where both versions keep their data",
             change.after().fact(Server.FOLDER).at());
       } else if (change.changesProgram()) {
         Stream.of(change.after(), change.before())
@@ -278,7 +280,8 @@ final class ServerEffects {
             .ifPresent(
                 server ->
                     verdicts.cannotJudge(
-                        "the upgrade rules were not checked for " + ServerChange.title(server),
+                        "the upgrade rules were not checked for %s, so it may refuse the data; read the release notes"
+                            .formatted(ServerChange.title(server)),
                         change.after().at()));
       }
     }
@@ -325,12 +328,12 @@ final class ServerEffects {
       // Such a rule is about a change of one setting; the others are about the version.
       if (rule.changes().isPresent()) {
         return change.words(rule).get("setting")
-            + " may change, and the files do not show all that this depends on";
+            + " may change, so that it may not find or accept its data; compare the values that it runs with";
       }
       return change.knowsVersions()
-          ? "the step from %s to %s depends on a release or setting that the files do not fix"
+          ? "the step from %s to %s depends on a release or setting that the files do not fix, and may fail; read the release notes"
               .formatted(ServerChange.title(change.before()), ServerChange.title(change.after()))
-          : "its version may change, and the files do not show both versions";
+          : "its version may change, and another one may convert or refuse the data; compare with the version that runs";
     }
 
     private SourceLocation place(UpgradeRule rule) {
@@ -390,7 +393,7 @@ final class ServerEffects {
           .ifPresent(
               lossKind ->
                   verdicts.cannotJudge(
-                      "members are removed, and the files do not show whether their data was moved",
+                      "members are removed, and the files do not show whether their data was moved; check that before you apply it",
                       place(loss, lossKind)));
     }
 
@@ -444,7 +447,11 @@ final class ServerEffects {
               String server = ServerChange.title(change.after());
               if (isRefused == Truth.MAYBE) {
                 verdicts.cannotJudge(
-                    "some releases of " + server + " do not start with " + option.spelling(),
+                    "some releases of "
+                        + server
+                        + " do not start with "
+                        + option.spelling()
+                        + "; look for it in the release notes",
                     option.at());
               } else {
                 verdicts

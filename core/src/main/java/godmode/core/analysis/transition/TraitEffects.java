@@ -23,7 +23,7 @@ record TraitEffects(Installation old, Installation current, Verdicts verdicts) {
     for (TraitChange change : changes) {
       switch (change.kind()) {
         case IMAGE, CHART -> new SoftwareEffects(old, current, verdicts).judge(change);
-        case USER -> judgeUser(change);
+        case USER -> judgeUser(change, changes);
         case STARTUP -> {} // It matters only if the user changes.
         case MOUNT -> judgeMount(change, changes);
         case STORAGE ->
@@ -33,21 +33,6 @@ record TraitEffects(Installation old, Installation current, Verdicts verdicts) {
                     + ", which may leave its data behind; compare the claims and mounts that result");
         case IDENTITY -> judgeIdentity(change);
       }
-    }
-  }
-
-  /** A release whose claims are not in the files can take them along when it is uninstalled. */
-  static void judgeRemoval(Installation removed, Verdicts verdicts) {
-    if (removed.traits().holder() != Traits.Holder.NONE && removed.storage().isEmpty()) {
-      removed
-          .traits()
-          .get(Trait.Kind.CHART, Trait.MAIN)
-          .ifPresent(
-              chart ->
-                  verdicts.cannotJudge(
-                      "its release is removed or renamed, and Helm deletes the claims that a chart"
-                          + " creates itself; check which ones this release owns",
-                      chart.at()));
     }
   }
 
@@ -61,8 +46,13 @@ record TraitEffects(Installation old, Installation current, Verdicts verdicts) {
     }
   }
 
-  private void judgeUser(TraitChange change) {
-    if (!verdicts.isSafe(at(change))) {
+  private void judgeUser(TraitChange change, List<TraitChange> all) {
+    // A user and its groups are one thing to check.
+    Optional<TraitChange> firstOpen =
+        all.stream()
+            .filter(it -> it.kind() == Trait.Kind.USER && !verdicts.isSafe(at(it)))
+            .findFirst();
+    if (firstOpen.equals(Optional.of(change))) {
       check(
           change,
           change.phrase(change.key())

@@ -77,8 +77,8 @@ public record Transitions(
     // A resource in a file that became unreadable only seems to be removed.
     Set<String> newlyUnread = new HashSet<>(after.unreadFiles());
     newlyUnread.removeAll(before.unreadFiles());
-    AbandonedStorage abandoned =
-        new AbandonedStorage(new RemainingResources(before, after), newlyUnread);
+    RemainingResources remaining = new RemainingResources(before, after);
+    AbandonedStorage abandoned = new AbandonedStorage(remaining, newlyUnread);
     ServerEffects servers = new ServerEffects(before, after);
     Dependencies.Index dependencies = new Dependencies.Index(before, after);
     List<Verdicts> all = new ArrayList<>();
@@ -115,7 +115,10 @@ public record Transitions(
     for (Installation removed : installations.removed()) {
       Verdicts verdicts = new Verdicts(removed);
       abandoned.judge(removed, Optional.empty(), verdicts);
-      TraitEffects.judgeRemoval(removed, verdicts);
+      // The members of a cluster that stays are judged with that cluster.
+      if (!newlyUnread.contains(removed.at().file()) && after.storeOf(removed).isEmpty()) {
+        new RemovedHolder(removed, remaining).judge(verdicts);
+      }
       all.add(verdicts);
     }
     return of(all, before, after);
@@ -173,7 +176,8 @@ public record Transitions(
     if (getsFirstEnvironment(before, after)) {
       verdicts.transitions().clear();
       verdicts.cannotJudge(
-          "it now has the values of an environment, which may be a second deployment", after.at());
+          "it now has the values of an environment, which may be a second deployment; check whether they are for the one that runs",
+          after.at());
       return;
     }
     for (FieldChange change : unpredictableChanges(before, after)) {

@@ -68,7 +68,7 @@ public final class KubernetesResourceDetector implements Detector {
             it -> state(object.name(), PodTraits.of(declared, it), object.at(), unitSink));
         stores
             .operated(object)
-            .ifPresent(
+            .ifPresentOrElse(
                 it -> {
                   state(it.name(), OperatorResources.of(declared, it, claims), unitSink);
                   state(
@@ -76,7 +76,10 @@ public final class KubernetesResourceDetector implements Detector {
                       ValueTraits.of(object, !it.groups().isEmpty(), catalog),
                       object.at(),
                       unitSink);
-                });
+                },
+                () ->
+                    ValueTraits.ofUnknown(object, catalog)
+                        .ifPresent(it -> state(object.name(), it, object.at(), unitSink)));
         if (pods.isEmpty()) {
           state(
               object.toString(),

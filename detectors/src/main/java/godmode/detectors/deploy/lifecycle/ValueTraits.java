@@ -83,6 +83,16 @@ final class ValueTraits {
         hasStorage ? Traits.Holder.STORE : Traits.Holder.NONE, List.copyOf(found.traits.values()));
   }
 
+  /** The resource of an unknown operator holds data if it names the image of a store. */
+  static Optional<Traits> ofUnknown(KubernetesObject object, TechnologyLookup catalog) {
+    return Stream.of("spec.image", "spec.imageName")
+        .flatMap(path -> object.root().text(path).stream())
+        .map(image -> DataMounts.holder(/* hasStorage= */ true, catalog.byImage(image)))
+        .filter(Traits.Holder.STORE::equals)
+        .findFirst()
+        .map(unused -> of(object, /* hasStorage= */ true, catalog));
+  }
+
   /** The files whose values win come first, so a path keeps its first value. */
   private void add(Trait trait) {
     traits.putIfAbsent(List.of(trait.kind(), trait.key()), trait);
