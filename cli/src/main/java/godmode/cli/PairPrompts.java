@@ -4,8 +4,10 @@ import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.pair.Pair;
 import godmode.core.analysis.pair.PairAnswer;
 import godmode.core.analysis.pair.Pairs;
+import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.DeclaredPair.Field;
 import godmode.core.facts.vocabulary.EnumSpelling;
+import godmode.core.facts.vocabulary.SharedPhrases;
 import godmode.core.judgment.wording.PairWords;
 import godmode.engine.interview.PairEditor;
 import godmode.interview.PairQuestions;
@@ -243,9 +245,37 @@ final class PairPrompts {
                 + pair.copies().next()
                 + ", what does its caller see?",
         List.of(
-            recording("a", "the change is accepted", alike, Field.CUT_OFF, "accepts"),
-            recording("f", "the change fails", alike, Field.CUT_OFF, "refuses")),
+            new Choice("a", "the change is accepted", () -> setCutOff(alike, Pair.CutOff.ACCEPTS)),
+            new Choice("f", "the change fails", () -> setCutOff(alike, Pair.CutOff.REFUSES))),
         Move.STAY);
+  }
+
+  /** Records an answer only once a function that uses both places behaves like that. */
+  private Move setCutOff(List<Pair> alike, Pair.CutOff cutOff) {
+    List<Cell> cells = contradicting(alike.get(0), cutOff);
+    if (!cells.isEmpty()) {
+      dialog.say(
+          "That contradicts the grid: without "
+              + cells.get(0).component()
+              + ", "
+              + SharedPhrases.list(cells.stream().map(it -> "'" + it.function() + "'").toList())
+              + (cutOff == Pair.CutOff.ACCEPTS ? " will fail" : " will not fail")
+              + ". Correct a cell, or cancel to drop this answer.");
+      new CellPrompts(editor.cells(), dialog).correct(cells);
+    }
+    return contradicting(alike.get(0), cutOff).isEmpty()
+        ? then(editor.set(alike, Field.CUT_OFF, EnumSpelling.of(cutOff)), Move.STAY)
+        : Move.STAY;
+  }
+
+  private List<Cell> contradicting(Pair pair, Pair.CutOff cutOff) {
+    List<Cell> cells = PairQuestions.cellsOfUsers(editor.design(), pair);
+    // The part of a function that goes on may be the one that changes the fact.
+    return cells.stream()
+            .anyMatch(
+                it -> Pair.CutOff.of(it) == cutOff || it.says(DeclaredNeeds.Outcome.STOPS_IN_PART))
+        ? List.of()
+        : cells;
   }
 
   private Move followGrid(List<Pair> alike) {

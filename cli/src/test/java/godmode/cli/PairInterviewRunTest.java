@@ -59,7 +59,8 @@ class PairInterviewRunTest {
   void an_unwanted_difference_fails_the_check() throws IOException {
     assertThat(shop.command("check").code()).isZero();
 
-    typing("y", "y", "n", "t", "entries never expire", "y", "a price", "Buyers see old prices");
+    typing(
+        "y", "y", "f", "n", "t", "entries never expire", "y", "a price", "Buyers see old prices");
 
     assertThat(shop.text(RECORD))
         .contains(
@@ -73,24 +74,23 @@ class PairInterviewRunTest {
   }
 
   @Test
-  void a_wish_confirms_no_guess_and_the_grid_says_what_happens_when_cut_off() throws IOException {
-    assertThat(typing("y", "", "", "y"))
-        .containsSubsequence(
-            "When cut off: without redis, \"buy\" stops", "Normally: ?", "for good: ?");
+  void a_wish_confirms_no_guess() throws IOException {
+    assertThat(typing("y", "", "", "", "y"))
+        .containsSubsequence("When cut off: ?", "Normally: ?", "for good: ?");
     assertThat(shop.text(RECORD))
         .contains("may-disagree: false")
         .doesNotContain("cut-off", "normally", "can-disagree");
   }
 
   @Test
-  void an_answer_that_contradicts_the_grid_is_asked_again() throws IOException {
-    shop.with(
-        RECORD,
-        shop.text(RECORD)
-            + "pairs:\n  db and redis: {cut-off: accepts, normally: lags, can-disagree: false, may-disagree: false}\n");
+  void an_answer_that_contradicts_the_grid_is_dropped_unless_the_cell_is_corrected()
+      throws IOException {
+    assertThat(typing("y", "", "a"))
+        .contains("That contradicts the grid: without redis, 'buy' will fail.");
+    assertThat(shop.text(RECORD)).doesNotContain("cut-off");
 
-    assertThat(typing("y")).contains("The grid says: without redis, \"buy\" stops");
-    assertThat(shop.text(RECORD)).contains("cut-off: refuses");
+    TypedSession.on("dumb", "\n\na\ndegraded" + "\n".repeat(6), shop, "--cap", "--restart");
+    assertThat(shop.text(RECORD)).contains("degraded: [redis]", "cut-off: accepts");
   }
 
   @Test

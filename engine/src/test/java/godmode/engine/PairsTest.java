@@ -166,15 +166,13 @@ class PairsTest {
   }
 
   @Test
-  void without_a_known_writer_the_functions_that_use_both_places_say_what_a_cut_does()
-      throws IOException {
+  void a_function_that_is_not_known_to_write_the_fact_is_not_named() throws IOException {
     Review review =
         review(
             withRedis(INSERT),
             "functions: {buy: {covers: [web], without: {stops: [redis]}}}\npairs: {db and redis: {may-disagree: false}}");
     assertThat(table(review))
-        .containsExactly(
-            "db and redis | without redis, \"buy\" stops | ? | ? | required, status unknown");
+        .containsExactly("db and redis | ? | ? | ? | required, status unknown");
     assertThat(Requirements.of(review))
         .extracting(Requirement::status)
         .containsExactly(Requirement.Status.UNKNOWN);

@@ -1,6 +1,7 @@
 package godmode.interview;
 
 import godmode.core.analysis.function.Cell;
+import godmode.core.analysis.function.Grid;
 import godmode.core.analysis.pair.Pair;
 import godmode.core.analysis.pair.PairAnswer;
 import godmode.core.analysis.pair.Pairs;
@@ -10,6 +11,7 @@ import godmode.core.facts.vocabulary.EnumSpelling;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.wording.PairWords;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,6 +39,21 @@ public final class PairQuestions {
   /** Whether the grid has changed since a person said what happens when cut off. */
   public static boolean contradictsGrid(Pair pair) {
     return !pair.cells().isEmpty() && pair.cutOff().disagreesWith().isPresent();
+  }
+
+  /**
+   * What the grid says of the functions that use both places. They may only read the fact, so their
+   * cells can question an answer, but not replace it.
+   */
+  public static List<Cell> cellsOfUsers(Design design, Pair pair) {
+    Grid grid = Grid.of(design);
+    Predicate<Cell> isUsed = it -> it.isEstablished() && it.isAffected();
+    return grid.functions().stream()
+        .filter(it -> pair.copies().kind() != Pair.Kind.REPLICAS && !it.isReadOnly())
+        .filter(it -> isUsed.test(grid.cell(it.name(), pair.copies().first())))
+        .map(it -> grid.cell(it.name(), pair.copies().next()))
+        .filter(isUsed)
+        .toList();
   }
 
   /** The questions field by field, for an answers file. */

@@ -44,25 +44,9 @@ final class PairCells {
     return writers;
   }
 
-  /**
-   * The established cells of the known writers for the place that they write next. If no writer is
-   * known, the functions that use both places and may write stand in for them.
-   */
+  /** The established cells of the known writers for the place that they write next. */
   List<Cell> deciding() {
-    // The grid is about whole components, and says nothing about a cut between the members of one.
-    Stream<Cell> cells =
-        writers.isEmpty() && copies.kind() != Pair.Kind.REPLICAS
-            ? grid.functions().stream()
-                .filter(
-                    it -> !it.isReadOnly() && uses(it, copies.first()) && uses(it, copies.next()))
-                .map(it -> grid.cell(it.name(), copies.next()))
-            : ofWriters(copies.next());
-    return cells.filter(Cell::isEstablished).toList();
-  }
-
-  private boolean uses(UserFunction function, String component) {
-    Cell cell = grid.cell(function.name(), component);
-    return cell.isEstablished() && cell.isAffected();
+    return ofWriters(copies.next()).filter(Cell::isEstablished).toList();
   }
 
   /** A cell by which a function loses the work that would have updated the second copy. */
