@@ -49,7 +49,7 @@ class CloudFormationTransitionsTest {
     assertThat(change(retained, retained.replace("Ledger", "Books")))
         .containsExactly(
             "starts-empty: books starts empty on the AWS::RDS::DBInstance Books; its data stays in"
-                + " the AWS::RDS::DBInstance Ledger; check the plan or the rendered objects");
+                + " the AWS::RDS::DBInstance Ledger");
   }
 
   @Test
@@ -85,7 +85,7 @@ class CloudFormationTransitionsTest {
   void a_condition_on_a_parameter_is_not_treated_as_a_removal() {
     assertThat(change(database("Ledger", "", ""), database("Ledger", "Condition: IsLive,", "")))
         .containsExactly(
-            "not judged: the files no longer show whether it keeps the AWS::RDS::DBInstance Ledger");
+            "not judged: the files no longer show whether it keeps the AWS::RDS::DBInstance Ledger; check the plan or the rendered objects");
   }
 
   @Test

@@ -70,6 +70,8 @@ class ThreeAnswersTest {
         /srv/pages | acme/wiki:latest@sha256:aa | acme/wiki:latest@sha256:bb |
         /srv/pages | acme/wiki:sha-3fa9c1d | acme/wiki:sha-77b20e4 |
         /srv/pages | acme/wiki:1.3.0-beta.1 | acme/wiki:1.3.0 |
+        /srv/pages | acme/wiki:240711 | acme/wiki:250426 |
+        /srv/pages | acme/wiki:1.9.1 | acme/wiki:1.9.0 |
         /srv/pages | acme/wiki:1.9.0 | acme/wiki:2.0.0 | check
         /srv/pages | acme/wiki:1.9.0 | acme/wiki:1.8.0 | check
         /srv/pages | acme/wiki:1.9.0 | acme/wiki:1.9.0-rootless | check
@@ -151,6 +153,10 @@ class ThreeAnswersTest {
     assertThat(describe(old, old.replace("fsGroup: 33", "")))
         .containsExactly(
             "not judged: fsGroup is no longer set to 33, so it may no longer be allowed to use its files; check who owns them");
+    String more = "volumeMounts: [{name: pages, mountPath: %s}, ";
+    assertThat(describe(old, old.replace("volumeMounts: [", more.formatted("/media")))).isEmpty();
+    assertThat(describe(old, old.replace("volumeMounts: [", more.formatted("/srv/pages/new"))))
+        .isNotEmpty();
     String scratch = old.replace(CLAIM, "emptyDir: {}");
     assertThat(describe(scratch, scratch.replace("1.0.0", "2.0.0"))).isEmpty();
   }
@@ -192,7 +198,7 @@ class ThreeAnswersTest {
             "not judged: it is removed, and nothing uses its data in the volume rows any more; check that this has been moved or is not needed");
     String claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: pages}\n---\n";
     String wiki = WORKLOAD.formatted("", "acme/wiki:1.0.0", "/srv/pages", CLAIM);
-    assertThat(describe(claim + wiki, RELEASE.formatted("proxy", "1.0.0", "")))
+    assertThat(describe(claim + wiki, ""))
         .containsExactly(
             "not judged: the claim pages is removed from the files, and a tool that prunes may delete it; check how they are applied");
     assertThat(describe(claim + wiki, claim)).isEmpty();

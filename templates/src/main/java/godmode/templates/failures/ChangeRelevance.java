@@ -1,5 +1,6 @@
 package godmode.templates.failures;
 
+import godmode.core.analysis.failure.ChangeDirection;
 import godmode.core.judgment.change.ChangeTable;
 import godmode.core.judgment.change.Consequence;
 import godmode.core.judgment.report.FailureChangesSinceRevision;
@@ -18,7 +19,7 @@ public final class ChangeRelevance {
 
   /**
    * Whether a pull request gets a comment. What is safe, better or known is not worth one, and
-   * neither is a chart or module that was merely not downloaded.
+   * neither is a further client of a store, or a chart or module that was merely not downloaded.
    */
   public static boolean isWorthAComment(Review review, ReportRequest request) {
     return review.isDefective()
@@ -32,9 +33,12 @@ public final class ChangeRelevance {
   }
 
   private static boolean getsWorse(ChangeTable table, FailureChangesSinceRevision changes) {
-    return table.rows().stream()
-            .map(Consequence::kind)
-            .anyMatch(it -> it.isWorse() && it != Consequence.Kind.GUESSED_WORSE)
+    return changes.changes().stream()
+            .anyMatch(
+                it ->
+                    it.direction() == ChangeDirection.WORSE
+                        && it.isEstablished()
+                        && !it.isAboutUsers())
         || table.risks().stream()
             .anyMatch(risk -> changes.system().stream().anyMatch(it -> it.getsWorseBy(risk)));
   }

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * an application get no answer.
  */
 record SoftwareEffects(Installation old, Installation current, Verdicts verdicts) {
-  private static final Set<Update> ROUTINE = Set.of(Update.BUILD, Update.PATCH, Update.MINOR);
+  private static final Set<Update> ROUTINE =
+      Set.of(Update.BUILD, Update.PATCH, Update.EARLIER_PATCH, Update.MINOR);
 
   void judge(TraitChange change) {
     boolean isChart = change.kind() == Trait.Kind.CHART;
@@ -102,7 +103,7 @@ record SoftwareEffects(Installation old, Installation current, Verdicts verdicts
       case OTHER_NAME, VARIANT ->
           ", which may use another folder, user or format for the data; compare the documentation"
               + " of both images";
-      case DOWNGRADE ->
+      case EARLIER_PATCH, DOWNGRADE ->
           ", which may not read what the newer version has written; look for downgrades in the"
               + " release notes";
       case UNKNOWN_VERSION ->

@@ -1,6 +1,7 @@
 package godmode.core.analysis.transition;
 
 import godmode.core.assembly.evidence.Installation;
+import godmode.core.assembly.evidence.SourceFileKind;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.resource.FieldValue;
 import godmode.core.facts.resource.Server;
@@ -74,6 +75,8 @@ record TraitEffects(Installation old, Installation current, Verdicts verdicts) {
     } else if (isBesideData(path) || keepsFolder()) {
       verdicts.safe(
           "its mounts change, but its data directory stays on the same storage", at(change));
+    } else if (change.after().isPresent() && onlyAddsToPod(path, all)) {
+      verdicts.safe("the new mount at " + path + " covers none of its volumes", at(change));
     } else if (change.after().isPresent()) {
       Optional<TraitChange> former =
           all.stream().filter(it -> isMountOnlyIn(it, it.before())).findFirst();
@@ -94,6 +97,14 @@ record TraitEffects(Installation old, Installation current, Verdicts verdicts) {
           "it no longer mounts %s, so it loses what is there; check that it needs none of that"
               .formatted(path));
     }
+  }
+
+  /** Outside its volumes, a pod has nothing that would outlast the change anyway. */
+  private boolean onlyAddsToPod(String path, List<TraitChange> all) {
+    return current.source().platform() == SourceFileKind.CLUSTER
+        && all.stream().noneMatch(it -> isMountOnlyIn(it, it.before()))
+        && old.traits().all().stream()
+            .noneMatch(it -> it.kind() == Trait.Kind.MOUNT && path.startsWith(it.key() + "/"));
   }
 
   private static boolean isMountOnlyIn(TraitChange change, Optional<Trait> side) {

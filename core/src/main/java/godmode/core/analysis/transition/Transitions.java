@@ -112,11 +112,16 @@ public record Transitions(
       }
       all.add(verdicts);
     }
+    Set<List<?>> staying = new HashSet<>();
+    installations
+        .pairs()
+        .forEach(it -> staying.add(List.of(it.before().environment(), it.before().component())));
     for (Installation removed : installations.removed()) {
       Verdicts verdicts = new Verdicts(removed);
       abandoned.judge(removed, Optional.empty(), verdicts);
       // The members of a cluster that stays are judged with that cluster.
-      if (!newlyUnread.contains(removed.at().file()) && after.storeOf(removed).isEmpty()) {
+      if (!newlyUnread.contains(removed.at().file())
+          && !staying.contains(List.of(removed.environment(), removed.component()))) {
         new RemovedHolder(removed, remaining).judge(verdicts);
       }
       all.add(verdicts);

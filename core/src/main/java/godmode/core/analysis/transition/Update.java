@@ -15,6 +15,8 @@ enum Update {
   PATCH,
   MINOR,
   MAJOR,
+  /** An earlier release of the same series. */
+  EARLIER_PATCH,
   DOWNGRADE,
   /** Another base system or other extensions, as from {@code 16} to {@code 16-alpine}. */
   VARIANT,
@@ -25,10 +27,13 @@ enum Update {
   /** How many numbers of a version a patch release keeps, unless its product says otherwise. */
   static final int SERIES_LENGTH = 2;
 
-  /** The first version in a tag, with the words before it and the text after it. */
+  /**
+   * The first version in a tag, with the words before it and the text after it. A long number is a
+   * date or a build.
+   */
   private static final Pattern VERSIONED =
       Pattern.compile(
-          "((?:[A-Za-z]+[-_.])*(?:pg|v)?)[\\^~=]?(\\d{1,6}(?:\\.\\d{1,6}){0,3})([-_+.].*)?");
+          "((?:[A-Za-z]+[-_.])*(?:pg|v)?)[\\^~=]?(\\d{1,4}(?:\\.\\d{1,6}){0,3})([-_+.].*)?");
 
   /** What counts the builds of one version: {@code -r5}, {@code -3}, or the release of Alpine. */
   private static final Pattern BUILD_NUMBER =
@@ -59,12 +64,13 @@ enum Update {
   }
 
   private static Update between(Release old, Release current, int seriesLength) {
+    boolean keepsSeries = old.upTo(seriesLength).equals(current.upTo(seriesLength));
     if (current.orderAgainst(old) < 0) {
-      return DOWNGRADE;
+      return keepsSeries ? EARLIER_PATCH : DOWNGRADE;
     } else if (!old.upTo(1).equals(current.upTo(1))) {
       return MAJOR;
     }
-    return old.upTo(seriesLength).equals(current.upTo(seriesLength)) ? PATCH : MINOR;
+    return keepsSeries ? PATCH : MINOR;
   }
 
   private static List<String> variant(Matcher tag, boolean isStrict) {

@@ -42,12 +42,10 @@ public record SystemChanges(
     earlierComponents = Set.copyOf(earlierComponents);
   }
 
-  /**
-   * Whether a risk is new to a component that ran before, and does not just come with a new one.
-   */
+  /** Whether a risk is new to components that ran before, and does not just come with a new one. */
   public boolean getsWorseBy(Risk risk) {
     return newRisks.contains(risk)
-        && risk.components().stream().anyMatch(earlierComponents::contains);
+        && risk.components().stream().allMatch(earlierComponents::contains);
   }
 
   /**
