@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Follows listeners, API routes, DNS records and schedules to the services and machines behind
@@ -57,10 +58,13 @@ final class CloudEntries {
   private void state(WiredResource resource, Value entry) {
     SourceLocation at = resource.managed().resource.at();
     // The paths / and /* say nothing about the function, so its handler names it.
-    Optional<String> name =
-        text(entry, "name")
-            .filter(it -> !it.isBlank() && !it.matches("/\\*?"))
-            .filter(it -> !text(entry, "unique").equals(Optional.of("true")) || !isShared(it));
+    Optional<String> name = text(entry, "name").filter(it -> !it.isBlank() && !it.matches("/\\*?"));
+    // A design record that covers the shared name also covers "NAME of TARGET".
+    boolean needsTarget =
+        text(entry, "unique").equals(Optional.of("true"))
+            && name.filter(this::isShared).isPresent();
+    UnaryOperator<String> nameFor =
+        target -> name.map(it -> needsTarget ? it + " of " + target : it).orElse(target);
     // Health checks, metrics and administration are nothing that users do.
     if (name.filter(FunctionNames::isOperational).isPresent()) {
       return;
@@ -76,7 +80,7 @@ final class CloudEntries {
       // The catalog sets machines_only for DNS records, which count as entries only to machines.
       if (isService(target) && text(entry, "machines_only").isEmpty()) {
         wiring.state(
-            new Wiring.Entry(name.orElse(handler), kind, handler, /* through= */ List.of()), at);
+            new Wiring.Entry(nameFor.apply(handler), kind, handler, /* through= */ List.of()), at);
       }
     }
     List<ManagedResource> machines = targets.stream().filter(it -> !isService(it)).toList();
@@ -90,7 +94,8 @@ final class CloudEntries {
         && resource.managed().resource.isCertain()
         && !isRepeated(resource)) {
       String part = partNamesByMachines.computeIfAbsent(machines, this::reportPart);
-      wiring.state(new Wiring.Entry(name.orElse(part), kind, /* handler= */ "", List.of(part)), at);
+      wiring.state(
+          new Wiring.Entry(nameFor.apply(part), kind, /* handler= */ "", List.of(part)), at);
     }
   }
 

@@ -303,7 +303,9 @@ final class CloudWiringTest {
 
     assertThat(terraform(site.replace("NAME", "shop") + site.replace("NAME", "wiki")))
         .filteredOn(it -> it.startsWith("PUBLIC"))
-        .containsExactlyInAnyOrder("PUBLIC shop-vm > shop-vm", "PUBLIC wiki-vm > wiki-vm");
+        .containsExactlyInAnyOrder(
+            "PUBLIC load balancer:443 of shop-vm > shop-vm",
+            "PUBLIC load balancer:443 of wiki-vm > wiki-vm");
   }
 
   @Test
