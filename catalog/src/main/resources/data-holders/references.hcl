@@ -79,3 +79,10 @@ resource "AWS::EC2::Subnet" {
   source      = "repo:awsdocs/aws-cloudformation-user-guide@19dc52cd3f20:doc_source/aws-resource-ec2-subnet.md"
   replaced_by = ["AvailabilityZone", "AvailabilityZoneId", "CidrBlock", "Ipv6Native", "OutpostArn", "VpcId"]
 }
+
+# Further tables, buckets and volumes that no table of replacements describes.
+resource "google_bigquery_table" "azurerm_storage_table" "azurerm_storage_queue" "alicloud_oss_bucket" "b2_bucket" "cloudflare_d1_database" "cloudflare_r2_bucket" "ibm_cos_bucket" "ibm_database" "linode_object_storage_bucket" "minio_s3_bucket" "oci_core_volume" "oci_objectstorage_bucket" "openstack_objectstorage_container_v1" "scaleway_block_volume" "scaleway_object_bucket" "snowflake_database" "snowflake_table" "kubernetes_persistent_volume_claim" "kubernetes_persistent_volume_claim_v1" "docker_volume" {
+  unverified = true
+  holds_data = true
+  is_guess   = true
+}
