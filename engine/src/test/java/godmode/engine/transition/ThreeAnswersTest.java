@@ -71,6 +71,7 @@ class ThreeAnswersTest {
         /srv/pages | acme/wiki:sha-3fa9c1d | acme/wiki:sha-77b20e4 |
         /srv/pages | acme/wiki:1.3.0-beta.1 | acme/wiki:1.3.0 |
         /srv/pages | acme/wiki:240711 | acme/wiki:250426 |
+        /opt/keycloak/data | quay.io/keycloak/keycloak:26.6.4 | quay.io/keycloak/keycloak:26.7.0 |
         /srv/pages | acme/wiki:1.9.1 | acme/wiki:1.9.0 |
         /srv/pages | acme/wiki:1.9.0 | acme/wiki:2.0.0 | check
         /srv/pages | acme/wiki:1.9.0 | acme/wiki:1.8.0 | check

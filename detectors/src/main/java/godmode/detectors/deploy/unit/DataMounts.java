@@ -63,7 +63,7 @@ public final class DataMounts {
     if (!hasStorage) {
       return Traits.Holder.NONE;
     }
-    return product.filter(it -> it.stateful() && !it.isMonitoringOnly()).isPresent()
+    return product.filter(it -> it.type().keepsState() && !it.isMonitoringOnly()).isPresent()
         ? Traits.Holder.STORE
         : Traits.Holder.APPLICATION;
   }
