@@ -8,6 +8,7 @@ import godmode.core.analysis.function.UserFunction;
 import godmode.core.analysis.pair.Pair;
 import godmode.core.analysis.pair.Pairs;
 import godmode.core.assembly.design.DeclaredNeeds.Outcome;
+import godmode.core.assembly.design.Design;
 import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.EnumSpelling;
@@ -18,6 +19,7 @@ import godmode.engine.interview.Interview;
 import godmode.engine.interview.RepliesToRecordValues;
 import godmode.engine.interview.SessionFiles;
 import godmode.engine.session.Session;
+import godmode.interview.LateCellConflict;
 import godmode.interview.Question;
 import godmode.interview.Reply;
 import godmode.templates.diagram.FunctionDiagram.Arrow;
@@ -134,7 +136,17 @@ class PagePropertiesTest {
           .as(line.plain())
           .allMatch(it -> it.isEstablished() && agrees(it, grid));
     }
-    cells.forEach(it -> assertShown(it, grid, page));
+    // Without any connection between what a function needs, the page may go without a diagram.
+    Design design = ShownSystem.ofInterview(review).analysis().design();
+    boolean isConnected =
+        cells.stream()
+            .filter(Cell::isAffected)
+            .anyMatch(
+                cell ->
+                    design.linksFrom(cell.component()).stream()
+                        .anyMatch(it -> grid.cell(cell.function(), it.target()).isAffected()));
+    cells.forEach(it -> assertShown(it, grid, page, isConnected || !page.mermaid().isEmpty()));
+    assertConflictsAreDisclosed(review, page);
   }
 
   @ParameterizedTest
@@ -161,8 +173,10 @@ class PagePropertiesTest {
                 .map(it -> "'" + it + "': {struck: true}")
                 .collect(Collectors.joining(", ", "page: {lines: {", "}}\n")));
     Review review = shop.session(Optional.empty(), answers).review();
+    Page page = Page.of(review, "");
 
-    for (Line line : Page.of(review, "").lines()) {
+    assertConflictsAreDisclosed(review, page);
+    for (Line line : page.lines()) {
       assertThat(line.markdown()).doesNotContain("<b>", "a | *");
       assertThat(struck).doesNotContain(line.id().toString());
       assertThat(line.conclusions()).as(line.plain()).allMatch(Conclusion::isEstablished);
@@ -172,6 +186,31 @@ class PagePropertiesTest {
         }
       }
     }
+  }
+
+  private static void assertConflictsAreDisclosed(Review review, Page page) {
+    Design design = ShownSystem.ofInterview(review).analysis().design();
+    List<Conclusion> shown = conclusions(page, Section.Kind.PAIRS);
+    Grid grid = Grid.of(design);
+    List<Cell> conflicts =
+        grid.components().stream()
+            .flatMap(it -> grid.row(it).stream())
+            .flatMap(it -> LateCellConflict.eachOf(design, it))
+            // A struck pair contradicts nothing on the page.
+            .filter(it -> it.pair().map(shown::contains).orElse(true))
+            .map(LateCellConflict::cell)
+            .toList();
+    List<Cell> disclosed =
+        conclusions(page, Section.Kind.DISAGREEMENTS).stream().map(Cell.class::cast).toList();
+
+    assertThat(conflicts).allMatch(disclosed::contains);
+    assertThat(disclosed).allMatch(it -> conflicts.contains(it) || it.disagreesWith().isPresent());
+  }
+
+  private static List<Conclusion> conclusions(Page page, Section.Kind section) {
+    return page.section(section).lines().stream()
+        .<Conclusion>flatMap(it -> it.conclusions().stream())
+        .toList();
   }
 
   private static Map<String, String> randomPairAnswers(String path, Random random) {
@@ -220,11 +259,14 @@ class PagePropertiesTest {
     for (String service :
         grid.functions().stream().map(it -> it.starts().get(0).handler()).distinct().toList()) {
       Map<String, List<String>> without = new TreeMap<>();
+      // Otherwise "late" would seldom meet a component that can lose a message.
+      List<Outcome> outcomes =
+          random.nextInt(3) == 0 ? List.of(Outcome.LATE) : List.of(Outcome.values());
       for (String component : grid.components()) {
         if (random.nextBoolean()) {
           without
               .computeIfAbsent(
-                  EnumSpelling.of(List.of(Outcome.values()).get(random.nextInt(WORDS.size()))),
+                  EnumSpelling.of(outcomes.get(random.nextInt(outcomes.size()))),
                   unused -> new ArrayList<>())
               .add(component);
         }
@@ -258,7 +300,7 @@ class PagePropertiesTest {
     return true;
   }
 
-  private static void assertShown(Cell cell, Grid grid, Page page) {
+  private static void assertShown(Cell cell, Grid grid, Page page, boolean needsBox) {
     Section table = page.section(Section.Kind.OUTAGES);
     int column = table.heads().indexOf(cell.function());
     Optional<String> text =
@@ -279,7 +321,8 @@ class PagePropertiesTest {
             it ->
                 it.contains('"' + cell.function() + '"')
                     && it.contains('`' + cell.component() + '`'));
-    if (cell.isAffected()
+    if (needsBox
+        && cell.isAffected()
         && !cell.function().endsWith(cell.component())
         && grid.functions().stream().allMatch(UserFunction::isConfirmed)) {
       // A name opens its own box, or a line of a shared one.

@@ -115,6 +115,38 @@ class PairsTest {
   }
 
   @Test
+  void the_page_says_that_late_disagrees_with_a_path_until_a_note_settles_it() throws IOException {
+    String record = "functions: {checkout: {covers: [POST /orders], without: {late: [queue]}%s}}";
+    Review open = review(withMessages(), record.formatted(""));
+    Review settled = review(withMessages(), record.formatted(", notes: {queue: a job resends}"));
+    String answer = "For \"checkout\" without queue, the answer \"works; follow-up work is late\" ";
+    String overruled =
+        answer + "overrules godmode's reading of the code, \"stops\" (web/app.py:8).";
+    assertThat(lines(open, Section.Kind.DISAGREEMENTS))
+        .containsExactly(
+            overruled,
+            answer
+                + "disagrees with godmode's analysis. A message can be lost if the broker does not take it: web asks for no confirmation (web/app.py:8).");
+    assertThat(lines(settled, Section.Kind.DISAGREEMENTS)).containsExactly(overruled);
+  }
+
+  @Test
+  void the_page_says_that_late_disagrees_with_a_pair_until_that_is_struck() throws IOException {
+    String record =
+        """
+        functions: {checkout: {covers: [POST /orders], without: {late: [redis]}}}
+        pairs: {sync: {between: [db, redis], can-disagree: true, note: nothing retries}}
+        """;
+    Review open = review(withRedis(INSERT), record);
+    Review struck =
+        review(withRedis(INSERT), record + "page: {lines: {'pair:sync': {struck: true}}}");
+    assertThat(lines(open, Section.Kind.DISAGREEMENTS))
+        .containsExactly(
+            "For \"checkout\" without redis, the answer \"works; follow-up work is late\" disagrees with another answer. db and redis can disagree for good: nothing retries.");
+    assertThat(lines(struck, Section.Kind.DISAGREEMENTS)).isEmpty();
+  }
+
+  @Test
   void an_agent_replaces_no_traced_answer() throws IOException {
     Review review = review(withMessages(), "");
     Map<String, String> answer =

@@ -11,20 +11,24 @@ import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.DeclaredNeeds;
 import godmode.core.assembly.design.Design;
 import godmode.core.facts.fact.Ground;
+import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.wording.PairWords;
 import godmode.interview.BehaviorSentences.Sentence;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A person says that an outage only delays work, although a message is known to get lost there. A
  * note on the cell, which says what keeps the work, settles it.
  *
- * @param loss the sentence that contradicts the cell, with its line
+ * @param clause what contradicts the cell
+ * @param pair the pair that says so; empty if a message path does
  */
-public record LateCellConflict(Cell cell, String loss) {
+public record LateCellConflict(
+    Cell cell, String clause, Optional<SourceLocation> at, Optional<Pair> pair) {
   private static final Set<Hazard> WITHOUT_BROKER =
       EnumSet.of(
           Hazard.UNCONFIRMED,
@@ -49,17 +53,25 @@ public record LateCellConflict(Cell cell, String loss) {
   }
 
   public static Optional<LateCellConflict> of(Design design, Cell cell) {
+    return eachOf(design, cell).findFirst();
+  }
+
+  /** All that contradicts a cell, the message paths first. */
+  public static Stream<LateCellConflict> eachOf(Design design, Cell cell) {
     if (cell.author() != Cell.Author.PERSON
         || !cell.says(DeclaredNeeds.Outcome.LATE)
         || !cell.note().isEmpty()) {
-      return Optional.empty();
+      return Stream.empty();
     }
-    return onPath(design, cell)
-        .or(() -> inPair(design, cell))
-        .map(it -> new LateCellConflict(cell, it.cited()));
+    return Stream.concat(onPaths(design, cell), inPairs(design, cell));
   }
 
-  private static Optional<Sentence> onPath(Design design, Cell cell) {
+  /** The sentence that contradicts the cell, with its line. */
+  public String loss() {
+    return new Sentence(clause, at).cited();
+  }
+
+  private static Stream<LateCellConflict> onPaths(Design design, Cell cell) {
     return FunctionBehavior.allOf(design).stream()
         .filter(it -> it.name().equals(cell.function()))
         .flatMap(it -> it.deliveries().stream())
@@ -71,8 +83,10 @@ public record LateCellConflict(Cell cell, String loss) {
                         it ->
                             hazards(design, delivery.path(), cell.component())
                                 .contains(it.hazard())))
-        .findFirst()
-        .map(it -> new Sentence("a message can be lost if " + it.when(), it.at()));
+        .map(
+            it ->
+                new LateCellConflict(
+                    cell, "a message can be lost if " + it.when(), it.at(), Optional.empty()));
   }
 
   /** The hazards of a path that the outage of a component sets off. */
@@ -85,15 +99,16 @@ public record LateCellConflict(Cell cell, String loss) {
         : Set.of();
   }
 
-  private static Optional<Sentence> inPair(Design design, Cell cell) {
+  private static Stream<LateCellConflict> inPairs(Design design, Cell cell) {
     return Pairs.of(design).established().stream()
         .filter(it -> it.canDisagree().says(true) && it.copies().kind() != Pair.Kind.REPLICAS)
         .filter(it -> it.copies().next().equals(cell.component()))
-        .findFirst()
         .map(
             it ->
-                new Sentence(
-                    it.name() + " can disagree for good" + PairWords.cause(it),
-                    it.canDisagree().evidence().stream().findFirst()));
+                new LateCellConflict(
+                    cell,
+                    PairWords.harm(it) + PairWords.cause(it),
+                    it.canDisagree().evidence().stream().findFirst(),
+                    Optional.of(it)));
   }
 }

@@ -10,6 +10,7 @@ import godmode.core.assembly.design.DeclaredNeeds.Outcome;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.wording.ImpactWords;
+import godmode.interview.LateCellConflict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +60,12 @@ final class OutageTable {
     return cell.isNews() || (cell.isEstablished() && cell.author() != Cell.Author.FILES);
   }
 
-  /** Says what the cells overrule, once for all that overrule the same conclusion. */
   Stream<Statement> disagreements() {
+    return Stream.concat(overruled(), lateConflicts());
+  }
+
+  /** Says what the cells overrule, once for all that overrule the same conclusion. */
+  private Stream<Statement> overruled() {
     Stream<Cell> cells =
         grid.components().stream()
             .flatMap(it -> grid.row(it).stream())
@@ -90,6 +95,57 @@ final class OutageTable {
     Cell other = cell.disagreesWith().orElseThrow();
     return "the answer \"%s\" overrules %s \"%s\""
         .formatted(words(cell), source(other), words(other));
+  }
+
+  /** Says where people call work late although a message path or a pair can lose it. */
+  private Stream<Statement> lateConflicts() {
+    PairTable pairs = new PairTable(context);
+    Stream<LateCellConflict> conflicts =
+        grid.components().stream()
+            .flatMap(it -> grid.row(it).stream())
+            .filter(it -> !overrulesLoss(it))
+            .flatMap(
+                cell ->
+                    LateCellConflict.eachOf(context.design(), cell)
+                        .filter(it -> it.pair().filter(pairs::isStruck).isEmpty())
+                        .limit(1));
+    return Grouping.by(
+            conflicts, it -> List.of(it.cell().component(), words(it.cell()), it.clause(), it.at()))
+        .map(this::lateConflict);
+  }
+
+  /** Whether another line already sets the cell against a loss of work. */
+  private static boolean overrulesLoss(Cell cell) {
+    return cell.disagreesWith()
+        .filter(it -> isWorthChecking(it) && it.says(Outcome.LOSES_WORK))
+        .isPresent();
+  }
+
+  private Statement lateConflict(List<LateCellConflict> alike) {
+    LateCellConflict first = alike.get(0);
+    List<Cell> cells = alike.stream().map(LateCellConflict::cell).toList();
+    String component = first.cell().component();
+    String source =
+        switch (first.pair().map(it -> it.canDisagree().author()).orElse(Cell.Author.FILES)) {
+          case FILES -> "godmode's analysis";
+          case PERSON -> "another answer";
+          case AGENT -> "a coding agent's answer";
+        };
+    List<SourceLocation> places = context.inCode(first.at().stream().toList());
+    Sentence text =
+        context
+            .sentence(places, component)
+            .text("For " + context.functionsOf(cells) + " without ")
+            .code(component)
+            .text(", the answer \"%s\" disagrees with %s. ".formatted(words(first.cell()), source))
+            .marking(context.components())
+            .quoting(first.pair().map(PairTable::wordsOfPeople).orElse(List.of()))
+            .prose(context.capitalized(Sentence.unended(first.clause())));
+    return (places.isEmpty() ? text : text.cited())
+        .text(".")
+        .states(
+            LineId.Kind.DISAGREEMENT.of("late", component, first.cell().function()),
+            cells.toArray(Cell[]::new));
   }
 
   private Line row(List<Cell> cells) {

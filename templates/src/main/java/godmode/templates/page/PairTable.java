@@ -5,6 +5,7 @@ import godmode.core.analysis.pair.Pair;
 import godmode.core.analysis.pair.PairAnswer;
 import godmode.core.analysis.pair.Pairs;
 import godmode.core.assembly.design.DeclaredPair;
+import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.fact.Conclusion;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.judgment.wording.PairWords;
@@ -50,6 +51,14 @@ final class PairTable {
         .map(it -> it.get(0))
         .filter(Pair::isUnmet)
         .map(this::headline);
+  }
+
+  /** Whether people struck the row that shows a pair. */
+  boolean isStruck(Pair pair) {
+    return Pairs.alike(pairs.established()).stream()
+        .filter(row -> row.contains(pair))
+        .map(row -> id(row.get(0)).toString())
+        .anyMatch(id -> PageEdit.of(context.review().declared(), PageEdit.LINES, id).isStruck());
   }
 
   private Statement headline(Pair pair) {

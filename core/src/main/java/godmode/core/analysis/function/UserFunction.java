@@ -62,7 +62,9 @@ public record UserFunction(
 
   /** What reports call it: the confirmed name, or else the routes and services of the files. */
   public String label() {
-    return isConfirmed ? name : SharedPhrases.some(covers, 1);
+    return isConfirmed
+        ? name
+        : SharedPhrases.some(covers.stream().map(SharedPhrases::entryPoint).toList(), 1);
   }
 
   UserFunction with(DeclaredNeeds otherAnswers) {

@@ -3,11 +3,16 @@ package godmode.core.facts.vocabulary;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Small pieces of English that all texts share. */
 public final class SharedPhrases {
   /** The name of a lock that is a plain key in Redis, and has no class that could name it. */
   public static final String REDIS_KEY_LOCK = "a key in Redis";
+
+  /** Matches a name and a port, but neither a host name nor a route, which readers know. */
+  private static final Pattern LISTENER = Pattern.compile("([\\w -]+):(\\d+)");
 
   private SharedPhrases() {}
 
@@ -48,6 +53,17 @@ public final class SharedPhrases {
    */
   public static String component(String id) {
     return id.equals(".") ? "the root module" : id;
+  }
+
+  /** An entry point in a sentence: {@code edge:443} becomes "port 443 of edge". */
+  public static String entryPoint(String id) {
+    Matcher listener = LISTENER.matcher(id);
+    if (!listener.matches()) {
+      return id;
+    }
+    // No resource has a space in its name, so this describes one without a known name.
+    String article = listener.group(1).contains(" ") ? "the " : "";
+    return "port " + listener.group(2) + " of " + article + listener.group(1);
   }
 
   /** A file or folder of the repository in a sentence. */

@@ -269,6 +269,7 @@ final class OutageRisks {
             .filter(it -> it.getValue().certain() && it.getValue().type() == EdgeType.WAITS)
             .map(Map.Entry::getKey)
             .filter(it -> !it.equals(id))
+            .map(SharedPhrases::entryPoint)
             .toList();
     return id
         + " "
