@@ -146,7 +146,13 @@ final class Roles {
       return role(runner) != Role.TOOL;
     }
     List<Runner> candidates = running(handler);
-    if (!candidates.contains(runner)) {
+    // That the web server cannot run a task does not show which other program does.
+    boolean isOnlyLeft =
+        needsWorker(handler)
+            && peers.stream().anyMatch(this::serves)
+            && !startsWorker(runner, library)
+            && !names(tokens(runner), handler.entryFile());
+    if (!candidates.contains(runner) || isOnlyLeft) {
       return false;
     }
     boolean areReplicas =

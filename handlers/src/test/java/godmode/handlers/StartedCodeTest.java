@@ -103,7 +103,7 @@ class StartedCodeTest {
     container("front", "sh start.sh web");
     container("back", "sh start.sh worker");
 
-    assertThat(consumers()).containsExactly("back");
+    assertThat(consumers()).containsExactly("back?");
   }
 
   @Test
@@ -113,7 +113,7 @@ class StartedCodeTest {
     container("front", "uvicorn app:app");
     container("back", "shop-daemon");
 
-    assertThat(consumers()).containsExactly("back");
+    assertThat(consumers()).containsExactly("back?");
   }
 
   @Test
