@@ -64,6 +64,19 @@ class FoundDeploymentsRunTest {
         .formatted(environment, environment, command);
   }
 
+  @Test
+  void another_command_in_a_readme_is_no_change_to_the_data() throws Exception {
+    String readme = "```sh\nhelm upgrade --install shop chart --set keep=%s\n```\n";
+    Repository shop = shop().with("README.md", readme.formatted("true"));
+    try (Git git = Git.init().setDirectory(folder.toFile()).call()) {
+      SinceRunTest.commit(git, "first");
+    }
+    shop.with("README.md", readme.formatted("false"));
+
+    assertThat(shop.validate("--since", "HEAD", "--format", "markdown").out())
+        .endsWith("<!-- godmode: nothing to say -->\n");
+  }
+
   private static String mainOf(Repository shop) throws IOException {
     for (JsonNode it :
         new ObjectMapper().readTree(shop.validate("--format=json").out()).get("environments")) {

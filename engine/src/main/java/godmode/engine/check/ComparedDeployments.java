@@ -8,11 +8,13 @@ import godmode.core.assembly.design.Design;
 import godmode.core.assembly.evidence.Deployment;
 import godmode.core.assembly.evidence.Environment;
 import godmode.core.assembly.evidence.Topology;
+import godmode.core.facts.fact.Ground;
 import godmode.core.judgment.review.Review;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Some deployments in two revisions, which are compared only with each other. */
@@ -21,7 +23,7 @@ record ComparedDeployments(Revision before, Revision after) {
    * The deployments that can fail a check, and then each found one with what deploys its stage in
    * the other revision. That can be a conventional deployment which the commands only confirmed.
    */
-  static List<ComparedDeployments> of(Review earlier, Review later) {
+  static List<ComparedDeployments> of(Review earlier, Review later, Set<String> editedFiles) {
     Revision before = Revision.of(earlier.designs(), earlier.topology());
     Revision after = Revision.of(later.designs(), later.topology());
     List<ComparedDeployments> parts =
@@ -31,6 +33,7 @@ record ComparedDeployments(Revision before, Revision after) {
       later
           .topology()
           .deployment(design.environment())
+          .filter(it -> !isEditedGuess(it, editedFiles))
           .ifPresent(
               current ->
                   predecessor(current, earlier.topology())
@@ -46,6 +49,14 @@ record ComparedDeployments(Revision before, Revision after) {
                           }));
     }
     return parts;
+  }
+
+  /** Another command in a README does not show that anything is deployed differently. */
+  private static boolean isEditedGuess(Deployment deployment, Set<String> editedFiles) {
+    return deployment
+        .origin()
+        .filter(it -> it.ground() == Ground.GUESSED && editedFiles.contains(it.at().file()))
+        .isPresent();
   }
 
   private static Optional<Deployment> predecessor(Deployment current, Topology earlier) {

@@ -106,8 +106,9 @@ public record RevisionComparison(
         new CommonKnowledge(earlier, later, removedLines).reduced(session.engine());
     Review comparableLater =
         new CommonKnowledge(later, earlier, changedLines).reduced(session.engine());
-    List<ComparedDeployments> parts = ComparedDeployments.of(comparableEarlier, comparableLater);
     SortedSet<String> editedFiles = changedLines.files();
+    List<ComparedDeployments> parts =
+        ComparedDeployments.of(comparableEarlier, comparableLater, editedFiles);
     // Edited files that cannot be read make the comparison incomplete, and some changes undecided.
     UnreadChanges unread =
         UnreadChanges.of(editedFiles, earlier.topology(), later.topology(), session.files());
@@ -132,7 +133,8 @@ public record RevisionComparison(
     Transitions transitions =
         Improvements.withRisks(
             PublishedChartComparison.complete(
-                ComparedDeployments.transitions(ComparedDeployments.of(earlier, later)),
+                ComparedDeployments.transitions(
+                    ComparedDeployments.of(earlier, later, editedFiles)),
                 earlierSession,
                 session,
                 editedFiles),
