@@ -212,4 +212,36 @@ class PreviewRunTest {
     assertThat(shop.text(RECORD)).contains("optional: [mailer]");
     assertThat(regenerated()).contains("[\"mailer\"]");
   }
+
+  @Test
+  void one_fix_holds_for_all_requirements_that_share_its_line() throws IOException {
+    shop.with(
+        RECORD,
+        shop.text(RECORD)
+            + """
+            pairs:
+              db and ledger: {can-disagree: true, may-disagree: false}
+              db and stock: {can-disagree: true, may-disagree: false}
+            """);
+    typing("correct " + numberOfFix("So can") + "\nCompare them nightly\n");
+
+    assertThat(shop.text(PAGE))
+        .containsOnlyOnce("Compare them nightly.")
+        .contains("So can")
+        .doesNotContain("leaves out", "Detect each change")
+        .isEqualTo(regenerated());
+
+    typing("restore " + numberOfFix("So can") + "\n");
+    assertThat(shop.text(RECORD)).doesNotContain("Compare them nightly");
+  }
+
+  private String numberOfFix(String words) throws IOException {
+    String shown = typing("").replaceAll("\\s+", " ");
+    return Pattern.compile(" (\\d+) ")
+        .matcher(shown.substring(0, shown.indexOf(words)))
+        .results()
+        .reduce((earlier, later) -> later)
+        .orElseThrow()
+        .group(1);
+  }
 }

@@ -49,7 +49,7 @@ public final class PageEditor {
 
   /** What people have written for an entry so far. */
   public PageEdit edit(Entry entry) {
-    return PageEdit.of(declared(), section(entry), key(entry));
+    return PageEdit.of(declared(), section(entry), entry.keysOfWords().get(0));
   }
 
   public Optional<String> strike(Entry entry) {
@@ -71,7 +71,7 @@ public final class PageEditor {
       return setStruck(entry, Field.STRUCK.unset());
     }
     if (edit(entry).hasWords()) {
-      return record(section(entry), key(entry), Map.of());
+      return record(section(entry), entry.keysOfWords(), Map.of());
     }
     return entry.is(LineId.Kind.DISMISSED)
         ? record(
@@ -85,7 +85,7 @@ public final class PageEditor {
   public Optional<String> correct(Entry entry, String text, String fix) {
     return record(
         PageEdit.LINES,
-        entry.id(),
+        entry.keysOfWords(),
         Map.of(Field.TEXT, text, Field.FIX, fix, Field.DIGEST, entry.digest()));
   }
 
@@ -106,7 +106,7 @@ public final class PageEditor {
   public Optional<String> putRisk(String name, String text, String fix, boolean leads) {
     return record(
         PageEdit.RISKS,
-        name,
+        List.of(name),
         Map.of(Field.TEXT, text, Field.FIX, fix, Field.LEADS, leads ? "true" : ""));
   }
 
@@ -161,22 +161,18 @@ public final class PageEditor {
     return entry.is(LineId.Kind.OWN_RISK) ? PageEdit.RISKS : PageEdit.LINES;
   }
 
-  private static String key(Entry entry) {
-    return entry.is(LineId.Kind.OWN_RISK) ? entry.subject() : entry.id();
-  }
-
   private DeclaredValues declared() {
     return session.answers().declared();
   }
 
-  /** Replaces a whole entry. */
-  private Optional<String> record(String section, String key, Map<Field, String> fields) {
+  /** Replaces whole entries. */
+  private Optional<String> record(String section, List<String> keys, Map<Field, String> fields) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Field field : Field.values()) {
       String text = fields.getOrDefault(field, "");
-      String path = field.path(section, key);
+for (String key : keys) { String path = field.path(section, key);
       if (!text.isBlank() || declared().has(path)) {
-        values.put(path, text.isBlank() ? field.unset() : text);
+        values.put(path, text.isBlank() ? field.unset() : text);}
       }
     }
     return record(values);

@@ -234,7 +234,7 @@ final class PageContext {
     return riskBehind(gap).map(it -> LineId.Kind.RISK.of(it.id())).orElseGet(() -> ownId(gap));
   }
 
-  private static LineId ownId(Requirement gap) {
+  static LineId ownId(Requirement gap) {
     return LineId.Kind.REQUIREMENT.of(EnumSpelling.of(gap.kind()), gap.subject());
   }
 

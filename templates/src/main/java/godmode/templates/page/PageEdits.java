@@ -64,13 +64,13 @@ final class PageEdits {
         });
   }
 
-  /** What the page prints of a reworded section. People's own risks always fit. */
+  /** What the page prints of a reworded section. People's own risks and fixes always fit. */
   Section printed(Section section) {
     Section kept = section.with(section.lines().stream().filter(it -> !isStruck(it.id())));
     List<Line> fitting = kept.shortened().lines();
     return kept.with(
         kept.lines().stream()
-            .filter(it -> fitting.contains(it) || it.id().kind() == LineId.Kind.OWN_RISK));
+            .filter(it -> fitting.contains(it) || it.id().kind() == LineId.Kind.OWN_RISK || (section.kind() == Section.Kind.FIXES && applies(edit(it.id())))));
   }
 
   boolean isStruck(LineId id) {
@@ -109,7 +109,20 @@ final class PageEdits {
     return PageEdit.of(declared, PageEdit.LINES, id.toString());
   }
 
+  /**
+   * Such a fix cannot depend on the words of its line, because it decides which requirements share
+   * that line.
+   */
+  private boolean isFixOfGap(PageEdit edit) {
+    return edit.text().isEmpty()
+        && !edit.fix().isEmpty()
+        && context.gaps().stream().anyMatch(it -> PageContext.ownId(it).toString().equals(edit.id()));
+  }
+
   private boolean applies(PageEdit edit) {
+    if (isFixOfGap(edit)) {
+      return true;
+    }
     // A fix that was given before the page was shown has no line to compare.
     boolean isOnlyFix = edit.text().isEmpty() && edit.digest().isEmpty();
     return edit.hasWords()

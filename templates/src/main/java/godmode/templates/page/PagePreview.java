@@ -1,5 +1,7 @@
 package godmode.templates.page;
 
+import java.util.stream.Stream;
+import godmode.core.judgment.requirement.Requirement;
 import godmode.core.analysis.function.Cell;
 import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.vocabulary.Grouping;
@@ -53,6 +55,17 @@ public record PagePreview(List<Entry> entries) {
 
     public boolean is(LineId.Kind kind) {
       return original.filter(it -> it.id().kind() == kind).isPresent();
+    }
+
+    /** The keys under which people's words are kept: one for each requirement of a shared fix. */
+    public List<String> keysOfWords() {
+      Stream<String> gaps =
+          is(LineId.Kind.REQUIREMENT) && original.orElseThrow() instanceof Statement statement
+              ? statement.conclusions().stream()
+                  .filter(Requirement.class::isInstance)
+                  .map(it -> PageContext.ownId((Requirement) it).toString())
+              : Stream.empty();
+      return Stream.concat(Stream.of(is(LineId.Kind.OWN_RISK) ? subject() : id), gaps).distinct().toList();
     }
 
     public boolean isStruck() {
