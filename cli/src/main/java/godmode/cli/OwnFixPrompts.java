@@ -56,9 +56,9 @@ record OwnFixPrompts(PageEditor editor, CorrectionDialog dialog) {
     if (!components.isEmpty()
         && function.promise().mayLose().orElse(true)
         && !editor.hasRisk(name)) {
-      String risk = '"' + function.name() + "\" can lose work";
+      String risk = '"' + function.name() + "\" can lose work while " + SharedPhrases.joined(components, " or ") + " is down";
       ask(
-          risk + " while " + SharedPhrases.joined(components, " or ") + " is down.",
+          risk + ".",
           fix -> editor.putRisk(name, risk, fix, /* leads= */ false));
     }
   }

@@ -244,4 +244,18 @@ class PreviewRunTest {
         .orElseThrow()
         .group(1);
   }
+
+  @Test
+  void a_fix_for_lost_work_keeps_its_condition() throws IOException {
+    shop.with(
+        RECORD,
+        """
+        schema: 1
+        functions:
+          order: {covers: [api], on-failure: may-stop, without: {loses-work: [db]}}
+        """);
+    TypedSession.on("xterm", "\r\r\rRetry it\r" + "\r".repeat(6), shop, "--cap", "--restart");
+
+    assertThat(shop.text(PAGE)).contains("can lose work while db is down.** Retry it.");
+  }
 }

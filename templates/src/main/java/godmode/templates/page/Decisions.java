@@ -303,11 +303,7 @@ final class Decisions {
       sentence.text(
           status == Requirement.Status.UNKNOWN ? " (status unknown)" : " (" + status.word() + ")");
     } else if (requirement.kind() == Requirement.Kind.FUNCTION_LOSS) {
-      // A risk in somebody's own words may say that work is lost.
-      sentence.text(
-          PageEdit.allOf(declared, PageEdit.RISKS).isEmpty()
-              ? " (met for crashes and restarts)"
-              : " (not verified against the risks that people added)");
+      sentence.text(" (met for crashes and restarts)");
     }
   }
 }
