@@ -243,4 +243,10 @@ class PageTest {
         .contains("A message can be lost")
         .doesNotContain("\"borrow\" can lose work", "messages of \"borrow\"");
   }
+
+  @Test
+  void the_answer_late_does_not_claim_that_the_function_works() throws IOException {
+    assertThat(page(SEND, true, "functions.borrow.without.late", "db"))
+        .contains("| `db` | finishes late |");
+  }
 }

@@ -264,7 +264,7 @@ final class OutageTable {
       case LOSES_WORK -> "can lose work";
       case PARKS_WORK -> ImpactWords.verb(1, isPlain, "park") + " the work in an error queue";
       case LATE ->
-          found.map(ComponentNeed::isFollowUp).orElseGet(() -> isBehindRoutes(cell))
+          found.map(ComponentNeed::isFollowUp).orElse(false)
               ? "works; follow-up work is late"
               : "finishes late";
       case DEGRADED -> ImpactWords.verb(1, isPlain, "work") + " without it";
@@ -272,12 +272,4 @@ final class OutageTable {
     };
   }
 
-  private boolean isBehindRoutes(Cell cell) {
-    return context.function(cell).starts().stream()
-        .allMatch(
-            it ->
-                it.by() == SystemFunction.Cause.REQUEST
-                    && !it.route().isEmpty()
-                    && !it.handler().equals(cell.component()));
-  }
 }
