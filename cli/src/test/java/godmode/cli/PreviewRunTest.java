@@ -258,4 +258,24 @@ class PreviewRunTest {
 
     assertThat(shop.text(PAGE)).contains("can lose work while db is down.** Retry it.");
   }
+
+  @Test
+  void users_are_not_said_to_reach_a_published_port_behind_a_gateway() throws IOException {
+    assertThat(typing("")).contains("Users reach: api");
+    shop.with(
+            "compose.yaml",
+            COMPOSE
+                + "  front: {image: acme/front, ports: [\"81:80\"], environment: {API_URL: \"http://api\"}}\n")
+        .with(RECORD, shop.text(RECORD).replace("[db]", "[db, front]"));
+
+    assertThat(typing("")).contains("Users reach: front").doesNotContain("Users reach: api");
+  }
+
+  @Test
+  void the_legend_explains_only_the_arrows_that_are_drawn() throws IOException {
+    assertThat(original).contains("A solid arrow").doesNotContain("A dashed arrow");
+    shop.with("compose.yaml", "services:\n  api: {image: acme/api}\n  db: {image: \"postgres:17\"}\n");
+
+    assertThat(regenerated()).contains("\"needs\"").doesNotContain("A solid arrow");
+  }
 }

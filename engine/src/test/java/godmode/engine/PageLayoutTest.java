@@ -327,7 +327,8 @@ class PageLayoutTest {
                 "shop",
                 "functions.buy.without.stops",
                 "smtp"))
-        .contains("([\"“buy”\"])", "[\"smtp\"]");
+        .containsPattern("Connections not known:[^\n]*<br/>smtp")
+        .doesNotContain("“buy”");
   }
 
   @Test

@@ -43,8 +43,7 @@ final class FoldedBoxes {
           && own.size() == 1
           && first.isEstablished()
           && first.to().equals(id)
-          && !first.isFromUsers()
-          && !first.hasUnknownSource()) {
+          && !first.isFromUsers()) {
         storesByUser.computeIfAbsent(first.from(), it -> new ArrayList<>()).add(id);
       } else {
         Set<Arrow> shape =

@@ -41,8 +41,11 @@ public final class FunctionDiagram {
   /** The key of the box for users, which no component has. */
   private static final String USERS = "";
 
-  /** With the name of a function, the source of a need to which no connection is known. */
+  /** The key of the box that lists the components to which no connection is known. */
   private static final String UNKNOWN = "?";
+
+  /** The heading of that box. */
+  public static final String UNCONNECTED = "Connections not known";
 
   /** Above this many arrows, the guesses that explain nothing are left out. */
   private static final int ARROWS_MAX = 16;
@@ -76,17 +79,12 @@ public final class FunctionDiagram {
     }
 
     public boolean hasUnknownSource() {
-      return from.startsWith(UNKNOWN);
+      return from.equals(UNKNOWN);
     }
 
-    /** The function that has the need, if the source is unknown. */
-    public String function() {
-      return from.substring(UNKNOWN.length());
-    }
-
-    /** What tells it from other arrows, whatever the functions are called. */
+    /** What tells it from other arrows. */
     public List<String> key() {
-      return List.of(hasUnknownSource() ? UNKNOWN : from, to);
+      return List.of(from, to);
     }
   }
 
@@ -147,21 +145,17 @@ public final class FunctionDiagram {
       chart.node(USERS, NodeShape.ROUND, List.of("users"));
     }
     List<Arrow> links =
-        Stream.concat(arrows.stream(), arrowsToHandlers(arrows)).distinct().toList();
+        arrows.stream().filter(it -> !it.hasUnknownSource()).toList();
     FoldedBoxes boxes =
         new FoldedBoxes(
             components.stream().filter(it -> hasArrow(it, links)).toList(), links, this::type);
     boxes.all().forEach(it -> draw(chart, it, boxes.storesOf(it.get(0))));
-    links.stream()
-        .filter(Arrow::hasUnknownSource)
-        .forEach(
-            it -> {
-              if (!chart.has(it.from())) {
-                chart.node(it.from(), NodeShape.ROUND, List.of("“" + it.function() + "”"));
-              }
-            });
+    if (hasArrow(UNKNOWN, arrows)) {
+      Stream<String> names = arrows.stream().filter(Arrow::hasUnknownSource).map(it -> caption(it.to()));
+      chart.node(UNKNOWN, NodeShape.ROUND, Stream.concat(Stream.of(UNCONNECTED + ":"), names).toList());
+    }
     if (needed.stream().anyMatch(it -> !components.contains(it) && !isOnlyTelemetry(it))) {
-      long omitted = needed.stream().filter(it -> !hasArrow(it, links)).count();
+      long omitted = needed.stream().filter(it -> !hasArrow(it, arrows)).count();
       chart.node("\0more", NodeShape.ROUND, List.of(omitted + " more, not drawn"));
     }
     links.stream()
@@ -172,22 +166,8 @@ public final class FunctionDiagram {
                     it.from(),
                     it.to(),
                     it.isEstablished() ? Flowchart.Line.WAITS : Flowchart.Line.GUESSED,
-                    it.hasUnknownSource() && it.meaning() == Meaning.USES
-                        ? "uses"
-                        : it.meaning().label));
+                    it.meaning().label));
     return chart.toString();
-  }
-
-  /** Ties the box of each function that has one to the components in which the function runs. */
-  private Stream<Arrow> arrowsToHandlers(List<Arrow> arrows) {
-    return grid.functions().stream()
-        .filter(it -> hasArrow(UNKNOWN + it.name(), arrows))
-        .flatMap(
-            function ->
-                handlers(function).stream()
-                    .map(it -> grid.cell(function.name(), it))
-                    .filter(it -> isNeed(it) && hasArrow(it.component(), arrows))
-                    .map(it -> needArrow(UNKNOWN + function.name(), it)));
   }
 
   private void draw(Flowchart chart, List<String> ids, List<String> stores) {
@@ -275,7 +255,7 @@ public final class FunctionDiagram {
     if (arrows.size() > ARROWS_MAX) {
       arrows.retainAll(withoutDoubtful(arrows));
     }
-    grid.functions().forEach(it -> connectToFunction(it, arrows));
+    arrows.addAll(unconnected(arrows));
     // A diagram that only shows where users enter says nothing about dependencies.
     return arrows.stream().allMatch(Arrow::isFromUsers)
             || arrows.stream().allMatch(Arrow::hasUnknownSource)
@@ -373,38 +353,13 @@ public final class FunctionDiagram {
             || (other.from().equals(arrow.from()) && isCalledOnly(arrow.from())));
   }
 
-  /**
-   * Draws an arrow from the function itself to each established need that no chain of arrows links
-   * to its handlers. The answers say that much, and not who calls whom.
-   */
-  private void connectToFunction(UserFunction function, List<Arrow> arrows) {
-    List<String> ids = affected(function);
-    List<Arrow> links = within(ids, arrows);
-    Set<String> linked = new HashSet<>();
-    handlers(function).forEach(it -> addLinked(it, links, linked));
-    // Callers come first, so that one arrow also connects what they call.
-    for (String id :
-        ids.stream()
-            .sorted(Comparator.comparing(id -> links.stream().anyMatch(it -> it.to().equals(id))))
-            .toList()) {
-      Cell cell = grid.cell(function.name(), id);
-      Arrow arrow = needArrow(UNKNOWN + function.name(), cell);
-      if (isNeed(cell)
-          && (!hasArrow(id, arrows) || (function.isConfirmed() && !linked.contains(id)))
-          && arrows.stream().noneMatch(it -> it.key().equals(arrow.key()))) {
-        arrows.add(arrow);
-        addLinked(id, links, linked);
-      }
-    }
-  }
-
-  private static void addLinked(String id, List<Arrow> links, Set<String> linked) {
-    if (linked.add(id)) {
-      links.stream()
-          .filter(it -> ends(it).contains(id))
-          .flatMap(it -> ends(it).stream())
-          .forEach(it -> addLinked(it, links, linked));
-    }
+  /** The established needs that have no arrow. Which function has them is left to the table. */
+  private List<Arrow> unconnected(List<Arrow> arrows) {
+    return components.stream()
+        .filter(it -> !hasArrow(it, arrows))
+        .flatMap(it -> grid.row(it).stream().filter(FunctionDiagram::isNeed).limit(1))
+        .map(it -> needArrow(UNKNOWN, it))
+        .toList();
   }
 
   /** The drawn components that a function is known or guessed to need. */
@@ -460,7 +415,7 @@ public final class FunctionDiagram {
     return new Arrow(
         from,
         cell.component(),
-        cell.says(Outcome.DEGRADED) ? Meaning.USES : Meaning.NEEDS,
+        cell.says(Outcome.DEGRADED) || cell.says(Outcome.LATE) ? Meaning.USES : Meaning.NEEDS,
         Certainty.of(cell.certainty().ground()));
   }
 
@@ -488,7 +443,18 @@ public final class FunctionDiagram {
     List<Arrow> arrows = new ArrayList<>();
     for (UserFunction function : grid.functions()) {
       for (SystemFunction.Start start : function.starts()) {
-        if (servesUsers(function, start)) {
+        if (!servesUsers(function, start)) {
+          continue;
+        }
+        List<String> fronts = start.through().isEmpty() ? fronts(start.handler()) : List.of();
+        if (!fronts.isEmpty()) {
+          String entry =
+              fronts.stream()
+                  .filter(it -> grid.cell(function.name(), it).says(Outcome.STOPS))
+                  .findFirst()
+                  .orElse(start.handler());
+          arrows.add(new Arrow(USERS, entry, Meaning.USES, /* isWritten= */ false));
+        } else {
           String from = USERS;
           for (String next :
               Stream.concat(start.through().stream(), Stream.of(start.handler())).toList()) {
@@ -509,6 +475,21 @@ public final class FunctionDiagram {
       }
     }
     return arrows.stream();
+  }
+
+  /**
+   * The exposed callers of a service that only publishes a port. Users may come through one of them,
+   * and the port may be for developers.
+   */
+  private List<String> fronts(String id) {
+    return components.stream()
+        .filter(it -> !graph.isRouted(id) && graph.isExposed(it) && calls(it, id) && !calls(id, it))
+        .toList();
+  }
+
+  private boolean calls(String source, String target) {
+    return graph.edgesFrom(source).stream()
+        .anyMatch(it -> it.target().equals(target) && arrowOfEdge(it).isPresent());
   }
 
   /** A proxy asks a gatekeeper about a request, and then passes the request on itself. */

@@ -31,7 +31,7 @@ final class Arrows {
   }
 
   private static LineId id(Arrow arrow) {
-    return LineId.Kind.ARROW.of(arrow.key().get(0), arrow.to());
+    return LineId.Kind.ARROW.of(arrow.from(), arrow.to());
   }
 
   /** The preview prints these words once for all arrows that share them. */
@@ -39,7 +39,10 @@ final class Arrows {
     if (arrow.isFromUsers()) {
       return "Users reach";
     }
-    return (arrow.hasUnknownSource() ? '"' + arrow.function() + '"' : diagram.caption(arrow.from()))
+    if (arrow.hasUnknownSource()) {
+      return FunctionDiagram.UNCONNECTED;
+    }
+    return diagram.caption(arrow.from())
         + switch (arrow.meaning()) {
           case USES -> " uses";
           case SENDS -> " sends messages to";

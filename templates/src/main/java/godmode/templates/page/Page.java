@@ -66,6 +66,11 @@ public record Page(String system, List<Section> sections, String mermaid) {
     return sections.stream().flatMap(it -> it.lines().stream()).toList();
   }
 
+  /** Asks the picture, which draws no arrow to a store that it moves into the box of its user. */
+  public boolean hasPlainArrows() {
+    return mermaid.lines().anyMatch(it -> it.matches(" *\\w+ --> \\w+"));
+  }
+
   public boolean hasDashedArrows() {
     return section(Kind.DIAGRAM).lines().stream().anyMatch(Question.class::isInstance);
   }

@@ -14,8 +14,13 @@ ${line?no_esc}
 <#if it.mermaid?has_content>
 
 <@p.picture it.mermaid/>
+<#if it.hasPlainArrows()>
 
 A solid arrow without a label means "is configured to use".<#if it.hasDashedArrows()> A dashed arrow is a guess.</#if>
+<#elseif it.hasDashedArrows()>
+
+A dashed arrow is a guess.
+</#if>
 </#if>
 <#elseif section.lines?has_content>
 
