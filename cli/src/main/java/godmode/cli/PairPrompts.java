@@ -110,7 +110,7 @@ final class PairPrompts {
     dialog.say(
         "Is "
             + (Pairs.of(editor.design()).candidates().isEmpty() ? "any" : "any other")
-            + " fact kept twice? Type both places, as in 'db search', or press Enter.");
+            + " fact kept twice? Type both places, the original first, as in 'db search', or press Enter.");
     return read(
         typed -> {
           if (typed.matches("(?i)no?")) {

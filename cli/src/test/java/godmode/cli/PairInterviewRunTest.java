@@ -125,4 +125,11 @@ class PairInterviewRunTest {
         .containsSubsequence(
             "pairs:", "db and redis:", "May they disagree for good?", "#may-disagree:");
   }
+
+  @Test
+  void a_rejected_pair_that_is_typed_again_takes_the_new_order() throws IOException {
+    assertThat(typing("n", "redis db").replaceAll("\\s+", " "))
+        .containsSubsequence("the original first", "Kept twice: redis and db", "cannot reach db");
+    assertThat(shop.text(RECORD)).contains("between: [redis, db]");
+  }
 }

@@ -41,7 +41,7 @@ public final class PairEditor {
     return grid;
   }
 
-  /** Adds a pair, unless it is there. One of its copies may be outside the deployment. */
+  /** Adds a pair, unless it is there. A rejected one returns in the given order. One of its copies may be outside the deployment. */
   public Optional<String> add(List<String> between) {
     if (between.size() > 2
         || between.stream().noneMatch(it -> DependencyGraph.of(design()).node(it).isPresent())) {
@@ -50,19 +50,22 @@ public final class PairEditor {
               + SharedPhrases.some(grid.grid().components(), 12)
               + ".");
     }
-    String name = String.join(" and ", between);
-    return Pairs.of(design())
-        .between(between)
-        .map(it -> set(List.of(it), Field.REJECTED, "false"))
-        .orElseGet(
-            () ->
-                grid.record(
-                    new TreeMap<>(
-                        Map.of(
-                            Field.BETWEEN.path(name),
-                            String.join(", ", between),
-                            Field.REJECTED.path(name),
-                            "false"))));
+    Optional<Pair> known = Pairs.of(design()).between(between);
+    if (known.filter(it -> it.exists().value()).isPresent()) {
+      return set(List.of(known.get()), Field.REJECTED, "false");
+    }
+    String name = known.map(Pair::name).orElseGet(() -> String.join(" and ", between));
+    if (known.filter(it -> !it.copies().between().equals(between)).isPresent()) {
+      // That answer was about losing the other place.
+      session.answers().withdraw(Field.CUT_OFF.path(name)::equals);
+    }
+    return grid.record(
+        new TreeMap<>(
+            Map.of(
+                Field.BETWEEN.path(name),
+                String.join(", ", between),
+                Field.REJECTED.path(name),
+                "false")));
   }
 
   private Optional<String> record(List<Pair> pairs, Function<Pair, Map<Field, String>> answers) {

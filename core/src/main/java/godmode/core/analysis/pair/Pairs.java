@@ -77,7 +77,16 @@ public record Pairs(List<Pair> all) {
       if (entry.between().stream()
           .anyMatch(it -> DependencyGraph.of(design).node(it).isPresent())) {
         entries.putIfAbsent(Set.copyOf(entry.between()), entry);
-        proposals.putIfAbsent(Set.copyOf(entry.between()), added(entry));
+        // People's word on which place is the original wins over a guess.
+        proposals.merge(
+            Set.copyOf(entry.between()),
+            added(entry),
+            (found, typed) ->
+                found.exists().isEstablished()
+                        || !entry.declared().has(DeclaredPair.Field.BETWEEN.path(entry.id()))
+                        || found.copies().between().equals(entry.between())
+                    ? found
+                    : typed);
       }
     }
     List<Pair> pairs =
