@@ -123,11 +123,15 @@ public record FunctionBehavior(
         .toList();
   }
 
+  private boolean losesWorkInOutage() {
+    return needs.stream()
+        .anyMatch(it -> it.isEstablished() && it.effect() == ComponentNeed.Effect.LOST);
+  }
+
   /** Whether accepted work can be lost; empty if that is unknown, or it keeps nothing. */
   public Optional<Boolean> canLose() {
     if (!storeLosses.isEmpty()
-        || needs.stream()
-            .anyMatch(it -> it.isEstablished() && it.effect() == ComponentNeed.Effect.LOST)
+        || losesWorkInOutage()
         || !messageLosses().isEmpty()) {
       return Optional.of(true);
     }
@@ -163,7 +167,8 @@ public record FunctionBehavior(
         tradeOff
             .choice()
             .filter(unused -> tradeOff.isCertain() && tradeOff.caller() != TradeOff.Caller.UNKNOWN)
-            .filter(unused -> needs.stream().noneMatch(this::answersWrongly)),
+            .filter(unused -> needs.stream().noneMatch(this::answersWrongly))
+.filter(it -> it != FunctionPromise.WhenUnreachable.REFUSE || !losesWorkInOutage()),
         canLose(),
         canRepeat());
   }
