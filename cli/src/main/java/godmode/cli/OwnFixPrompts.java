@@ -56,10 +56,13 @@ record OwnFixPrompts(PageEditor editor, CorrectionDialog dialog) {
     if (!components.isEmpty()
         && function.promise().mayLose().orElse(true)
         && !editor.hasRisk(name)) {
-      String risk = '"' + function.name() + "\" can lose work while " + SharedPhrases.joined(components, " or ") + " is down";
-      ask(
-          risk + ".",
-          fix -> editor.putRisk(name, risk, fix, /* leads= */ false));
+      String risk =
+          '"'
+              + function.name()
+              + "\" can lose work while "
+              + SharedPhrases.joined(components, " or ")
+              + " is down";
+      ask(risk + ".", fix -> editor.putRisk(name, risk, fix, /* leads= */ false));
     }
   }
 

@@ -137,12 +137,17 @@ class PairInterviewRunTest {
   void a_function_that_accepts_work_and_loses_it_is_not_said_to_refuse() throws IOException {
     String record = "schema: 1\nfunctions:\n  buy: {covers: [POST /buy], without: {%s}}\n";
     shop.with("web/requirements.txt", "flask\n")
-        .with("web/app.py", "from flask import Flask\napp = Flask(__name__)\n@app.post('/buy')\ndef buy():\n    return save()\n")
-        .with("compose.yaml", shop.text("compose.yaml").replace("image: acme/web:1", "build: ./web"))
+        .with(
+            "web/app.py",
+            "from flask import Flask\napp = Flask(__name__)\n@app.post('/buy')\ndef buy():\n    return save()\n")
+        .with(
+            "compose.yaml", shop.text("compose.yaml").replace("image: acme/web:1", "build: ./web"))
         .with(RECORD, record.formatted("stops: [db, redis]"));
     assertThat(typing("").replaceAll("\\s+", " ")).contains("refuses (CP)");
 
     shop.with(RECORD, record.formatted("stops: [db], loses-work: [redis]"));
-    assertThat(typing("").replaceAll("\\s+", " ")).contains("may lose work").doesNotContain("refuses (CP)");
+    assertThat(typing("").replaceAll("\\s+", " "))
+        .contains("may lose work")
+        .doesNotContain("refuses (CP)");
   }
 }

@@ -274,7 +274,8 @@ class PreviewRunTest {
   @Test
   void the_legend_explains_only_the_arrows_that_are_drawn() throws IOException {
     assertThat(original).contains("A solid arrow").doesNotContain("A dashed arrow");
-    shop.with("compose.yaml", "services:\n  api: {image: acme/api}\n  db: {image: \"postgres:17\"}\n");
+    shop.with(
+        "compose.yaml", "services:\n  api: {image: acme/api}\n  db: {image: \"postgres:17\"}\n");
 
     assertThat(regenerated()).contains("\"needs\"").doesNotContain("A solid arrow");
   }

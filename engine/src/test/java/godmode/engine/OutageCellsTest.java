@@ -69,8 +69,7 @@ class OutageCellsTest {
   private static List<String> arrows(Design design) {
     String chart = chart(design);
     String named = chart;
-    for (var box :
-        Pattern.compile("(n\\d+)[(\\[]+\"“?([\\w-]+)").matcher(chart).results().toList()) {
+    for (var box : Pattern.compile("(n\\d+)[(\\[]+\"([\\w-]+)").matcher(chart).results().toList()) {
       named = named.replaceAll("\\b" + box.group(1) + "\\b", box.group(2));
     }
     return named.lines().map(String::strip).filter(it -> it.contains(" -")).toList();
@@ -113,7 +112,8 @@ class OutageCellsTest {
     assertThat(arrows(design))
         .contains("videos --> index")
         .filteredOn(it -> it.contains("web-client") || it.contains("videos --> rabbit"))
-        .containsExactly("search -->|\"needs\"| web-client");
+        .isEmpty();
+    assertThat(chart(design)).contains("Connections not known for<br/>web-client");
   }
 
   private static final String WORKERS =

@@ -327,7 +327,7 @@ class PageLayoutTest {
                 "shop",
                 "functions.buy.without.stops",
                 "smtp"))
-        .containsPattern("Connections not known:[^\n]*<br/>smtp")
+        .contains("Connections not known for<br/>smtp")
         .doesNotContain("“buy”");
   }
 

@@ -170,9 +170,11 @@ public final class PageEditor {
     Map<String, String> values = new LinkedHashMap<>();
     for (Field field : Field.values()) {
       String text = fields.getOrDefault(field, "");
-for (String key : keys) { String path = field.path(section, key);
-      if (!text.isBlank() || declared().has(path)) {
-        values.put(path, text.isBlank() ? field.unset() : text);}
+      for (String key : keys) {
+        String path = field.path(section, key);
+        if (!text.isBlank() || declared().has(path)) {
+          values.put(path, text.isBlank() ? field.unset() : text);
+        }
       }
     }
     return record(values);

@@ -41,7 +41,10 @@ public final class PairEditor {
     return grid;
   }
 
-  /** Adds a pair, unless it is there. A rejected one returns in the given order. One of its copies may be outside the deployment. */
+  /**
+   * Adds a pair, unless it is there. A rejected one returns in the given order. One of its copies
+   * may be outside the deployment.
+   */
   public Optional<String> add(List<String> between) {
     if (between.size() > 2
         || between.stream().noneMatch(it -> DependencyGraph.of(design()).node(it).isPresent())) {

@@ -21,7 +21,6 @@ import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.EdgeType;
 import godmode.core.judgment.wording.ProductNames;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,15 +143,16 @@ public final class FunctionDiagram {
     if (hasArrow(USERS, arrows)) {
       chart.node(USERS, NodeShape.ROUND, List.of("users"));
     }
-    List<Arrow> links =
-        arrows.stream().filter(it -> !it.hasUnknownSource()).toList();
+    List<Arrow> links = arrows.stream().filter(it -> !it.hasUnknownSource()).toList();
     FoldedBoxes boxes =
         new FoldedBoxes(
             components.stream().filter(it -> hasArrow(it, links)).toList(), links, this::type);
     boxes.all().forEach(it -> draw(chart, it, boxes.storesOf(it.get(0))));
     if (hasArrow(UNKNOWN, arrows)) {
-      Stream<String> names = arrows.stream().filter(Arrow::hasUnknownSource).map(it -> caption(it.to()));
-      chart.node(UNKNOWN, NodeShape.ROUND, Stream.concat(Stream.of(UNCONNECTED + ":"), names).toList());
+      Stream<String> names =
+          arrows.stream().filter(Arrow::hasUnknownSource).map(it -> caption(it.to()));
+      chart.node(
+          UNKNOWN, NodeShape.ROUND, Stream.concat(Stream.of(UNCONNECTED + " for"), names).toList());
     }
     if (needed.stream().anyMatch(it -> !components.contains(it) && !isOnlyTelemetry(it))) {
       long omitted = needed.stream().filter(it -> !hasArrow(it, arrows)).count();
@@ -478,12 +478,14 @@ public final class FunctionDiagram {
   }
 
   /**
-   * The exposed callers of a service that only publishes a port. Users may come through one of them,
-   * and the port may be for developers.
+   * The exposed callers of a service that only publishes a port. Users may come through one of
+   * them, and the port may be for developers.
    */
   private List<String> fronts(String id) {
     return components.stream()
-        .filter(it -> !graph.isRouted(id) && graph.isExposed(it) && calls(it, id) && !calls(id, it))
+        .filter(
+            it ->
+                graph.isOnlyPublished(id) && graph.isExposed(it) && calls(it, id) && !calls(id, it))
         .toList();
   }
 

@@ -7,7 +7,6 @@ import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.DesignRecordKey;
 import godmode.core.assembly.design.DismissedRisk;
 import godmode.core.assembly.design.FunctionPromise;
-import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.FailureDomain;

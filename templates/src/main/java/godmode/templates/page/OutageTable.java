@@ -1,6 +1,5 @@
 package godmode.templates.page;
 
-import godmode.core.analysis.dependency.SystemFunction;
 import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.ComponentNeed;
 import godmode.core.analysis.function.Grid;
@@ -271,5 +270,4 @@ final class OutageTable {
       case UNAFFECTED -> "not affected";
     };
   }
-
 }

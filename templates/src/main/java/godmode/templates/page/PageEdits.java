@@ -70,7 +70,11 @@ final class PageEdits {
     List<Line> fitting = kept.shortened().lines();
     return kept.with(
         kept.lines().stream()
-            .filter(it -> fitting.contains(it) || it.id().kind() == LineId.Kind.OWN_RISK || (section.kind() == Section.Kind.FIXES && applies(edit(it.id())))));
+            .filter(
+                it ->
+                    fitting.contains(it)
+                        || it.id().kind() == LineId.Kind.OWN_RISK
+                        || (section.kind() == Section.Kind.FIXES && applies(edit(it.id())))));
   }
 
   boolean isStruck(LineId id) {
@@ -116,7 +120,8 @@ final class PageEdits {
   private boolean isFixOfGap(PageEdit edit) {
     return edit.text().isEmpty()
         && !edit.fix().isEmpty()
-        && context.gaps().stream().anyMatch(it -> PageContext.ownId(it).toString().equals(edit.id()));
+        && context.gaps().stream()
+            .anyMatch(it -> PageContext.ownId(it).toString().equals(edit.id()));
   }
 
   private boolean applies(PageEdit edit) {

@@ -1,11 +1,10 @@
 package godmode.templates.page;
 
-import java.util.stream.Stream;
-import godmode.core.judgment.requirement.Requirement;
 import godmode.core.analysis.function.Cell;
 import godmode.core.assembly.design.PageEdit;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
+import godmode.core.judgment.requirement.Requirement;
 import godmode.core.judgment.review.Review;
 import godmode.core.judgment.risk.Risk;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Every line of the page as plain text, with the struck lines in their places, and then the
@@ -65,7 +65,9 @@ public record PagePreview(List<Entry> entries) {
                   .filter(Requirement.class::isInstance)
                   .map(it -> PageContext.ownId((Requirement) it).toString())
               : Stream.empty();
-      return Stream.concat(Stream.of(is(LineId.Kind.OWN_RISK) ? subject() : id), gaps).distinct().toList();
+      return Stream.concat(Stream.of(is(LineId.Kind.OWN_RISK) ? subject() : id), gaps)
+          .distinct()
+          .toList();
     }
 
     public boolean isStruck() {

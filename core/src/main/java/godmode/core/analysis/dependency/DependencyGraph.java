@@ -173,14 +173,16 @@ public final class DependencyGraph {
 
   /** Whether a published port or a routing rule lets requests in at a node. */
   public boolean isExposed(String id) {
-    return Roles.of(design).isPublished(id) || isRouted(id);
-  }
-
-  /** Whether more than a published port shows that requests from outside reach a component. */
-  public boolean isRouted(String id) {
     Roles roles = Roles.of(design);
-    return roles.hasRules(id)
+    return roles.isPublished(id)
+        || roles.hasRules(id)
         || !roles.entries(id).isEmpty()
         || design.linksTo(id).stream().anyMatch(it -> it.kind() == ConnectionKind.USER);
+  }
+
+  /** Whether it publishes a port, but neither has routing rules nor is the target of one. */
+  public boolean isOnlyPublished(String id) {
+    Roles roles = Roles.of(design);
+    return roles.isPublished(id) && !roles.hasRules(id) && roles.entries(id).isEmpty();
   }
 }

@@ -130,9 +130,7 @@ public record FunctionBehavior(
 
   /** Whether accepted work can be lost; empty if that is unknown, or it keeps nothing. */
   public Optional<Boolean> canLose() {
-    if (!storeLosses.isEmpty()
-        || losesWorkInOutage()
-        || !messageLosses().isEmpty()) {
+    if (!storeLosses.isEmpty() || losesWorkInOutage() || !messageLosses().isEmpty()) {
       return Optional.of(true);
     }
     // Having only one copy shows a missing backup, not an ordinary fault that loses data.
@@ -168,7 +166,7 @@ public record FunctionBehavior(
             .choice()
             .filter(unused -> tradeOff.isCertain() && tradeOff.caller() != TradeOff.Caller.UNKNOWN)
             .filter(unused -> needs.stream().noneMatch(this::answersWrongly))
-.filter(it -> it != FunctionPromise.WhenUnreachable.REFUSE || !losesWorkInOutage()),
+            .filter(it -> it != FunctionPromise.WhenUnreachable.REFUSE || !losesWorkInOutage()),
         canLose(),
         canRepeat());
   }
