@@ -113,7 +113,8 @@ class OutageCellsTest {
         .contains("videos --> index")
         .filteredOn(it -> it.contains("web-client") || it.contains("videos --> rabbit"))
         .isEmpty();
-    assertThat(chart(design)).contains("Connections not known for<br/>web-client");
+    assertThat(chart(design))
+        .contains("Connections not known for<br/>rabbit (RabbitMQ)<br/>web-client");
   }
 
   private static final String WORKERS =
