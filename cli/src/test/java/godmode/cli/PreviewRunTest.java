@@ -278,5 +278,7 @@ class PreviewRunTest {
         "compose.yaml", "services:\n  api: {image: acme/api}\n  db: {image: \"postgres:17\"}\n");
 
     assertThat(regenerated()).contains("\"needs\"").doesNotContain("A solid arrow");
+    shop.with(RECORD, shop.text(RECORD).replace("stops:", "late:"));
+    assertThat(regenerated()).contains("|\"uses\"|").doesNotContain("\"needs\"", "A solid arrow");
   }
 }

@@ -57,7 +57,9 @@ public final class FunctionDiagram {
     USES(""),
     SENDS("messages"),
     /** The grid shows the need, but nothing shows whether the connection is direct. */
-    NEEDS("needs");
+    NEEDS("needs"),
+    /** The same, for a target whose outage only delays or degrades the work. */
+    OUTLASTS("uses");
 
     private final String label;
 
@@ -415,7 +417,7 @@ public final class FunctionDiagram {
     return new Arrow(
         from,
         cell.component(),
-        cell.says(Outcome.DEGRADED) || cell.says(Outcome.LATE) ? Meaning.USES : Meaning.NEEDS,
+        cell.says(Outcome.DEGRADED) || cell.says(Outcome.LATE) ? Meaning.OUTLASTS : Meaning.NEEDS,
         Certainty.of(cell.certainty().ground()));
   }
 

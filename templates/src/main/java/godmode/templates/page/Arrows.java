@@ -44,7 +44,7 @@ final class Arrows {
     }
     return diagram.caption(arrow.from())
         + switch (arrow.meaning()) {
-          case USES -> " uses";
+          case USES, OUTLASTS -> " uses";
           case SENDS -> " sends messages to";
           case NEEDS -> " needs";
         };
