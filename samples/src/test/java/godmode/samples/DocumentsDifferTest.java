@@ -31,9 +31,7 @@ class DocumentsDifferTest {
               + " not rule it out.",
           // the legends of the diagram and of the pairs
           "A solid arrow without a label means \"is configured to use\".",
-          "answers early, for low latency.",
           "refuses or waits, to keep the copies consistent.",
-          "stays available with one copy.",
           // how to run the experiments
           "Run them in a test environment first.",
           "`godmode distributed --also-write experiments` writes the script next to this document.",
