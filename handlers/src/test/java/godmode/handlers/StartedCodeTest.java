@@ -103,7 +103,7 @@ class StartedCodeTest {
     container("front", "sh start.sh web");
     container("back", "sh start.sh worker");
 
-    assertThat(consumers()).containsExactly("back?");
+    assertThat(consumers()).containsExactly("back");
   }
 
   @Test
