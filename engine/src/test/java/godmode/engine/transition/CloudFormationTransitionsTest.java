@@ -45,7 +45,10 @@ class CloudFormationTransitionsTest {
         .containsExactly(
             "destroys: applying this deletes the AWS::RDS::DBInstance Ledger with its data: only a"
                 + " final snapshot remains");
-    assertThat(change(retained, "")).isEmpty();
+    assertThat(change(retained, ""))
+        .singleElement()
+        .asString()
+        .startsWith("not judged: it is removed, and nothing uses its data");
     assertThat(change(retained, retained.replace("Ledger", "Books")))
         .containsExactly(
             "starts-empty: books starts empty on the AWS::RDS::DBInstance Books; its data stays in"

@@ -137,7 +137,10 @@ class TerraformTransitionsTest {
         .singleElement()
         .asString()
         .startsWith("not judged");
-    assertThat(revisions.describe(before, Map.of("other/main.tf", NETWORK))).isEmpty();
+    assertThat(revisions.describe(before, Map.of("other/main.tf", NETWORK)))
+        .singleElement()
+        .asString()
+        .startsWith("not judged: it is removed, and nothing uses its data");
   }
 
   @Test
@@ -203,6 +206,7 @@ class TerraformTransitionsTest {
                 + " all its objects",
             "destroys: applying this deletes aws_rds_cluster.e with its data: only a final snapshot"
                 + " remains",
+            "not judged: it is removed, and nothing uses its data in google_firestore_database.b any more; check that this has been moved or is not needed",
             "destroys: applying this deletes azurerm_managed_disk.h with its data");
   }
 

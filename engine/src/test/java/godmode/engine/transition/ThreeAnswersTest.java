@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import godmode.core.analysis.transition.Transitions;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -215,6 +216,42 @@ class ThreeAnswersTest {
         .startsWith("not judged: its image changes from postgres:13.6 to 14.2,");
     String proxy = old.replace("postgres", "nginx");
     assertThat(describe(proxy, proxy.replace("13.6", "14.2"))).isEmpty();
+  }
+
+  @Test
+  void one_release_with_several_sets_of_values_is_compared_set_by_set() {
+    Map<String, String> chart =
+        Map.of(
+            "Chart.yaml",
+            "{apiVersion: v2, name: wiki, version: 1.0.0}",
+            "values.yaml",
+            "size: 8Gi",
+            ".bin/small.yaml",
+            "size: 1Gi",
+            ".bin/plain.yaml",
+            "other: 1",
+            ".github/workflows/a.yml",
+            "on: push\njobs: {a: {steps: [{run: helm install wiki -f .bin/small.yaml .}]}}",
+            ".github/workflows/b.yml",
+            "on: push\njobs: {b: {steps: [{run: helm install wiki -f .bin/plain.yaml .}]}}",
+            "templates/wiki.yaml",
+            """
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: wiki}
+            spec:
+              template: {spec: {containers: [{name: wiki, image: wiki, volumeMounts: [{name: data, mountPath: /data}]}]}}
+              volumeClaimTemplates:
+                - metadata: {name: data}
+                  spec: {resources: {requests: {storage: "{{ .Values.size }}"}}}
+            """);
+    Map<String, String> larger = new HashMap<>(chart);
+    larger.put("values.yaml", "size: 9Gi");
+
+    assertThat(new TwoRevisions(folder).describe(chart, chart)).isEmpty();
+    assertThat(new TwoRevisions(folder).describe(chart, larger))
+        .isNotEmpty()
+        .allMatch(it -> it.contains("from 8Gi to 9Gi"));
   }
 
   private List<String> release(String chart, String before, String after, String values) {

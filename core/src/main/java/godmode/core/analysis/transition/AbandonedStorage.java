@@ -243,7 +243,7 @@ final class AbandonedStorage {
     } else if (isAbandoned) {
       verdicts.cannotJudge(
           "it moves from %s to %s, whose contents the files do not show; check that the data is there"
-              .formatted(storage.label(), replacement.orElseThrow().label()),
+              .formatted(storage.label(), describeNew(replacement.orElseThrow(), storage)),
           citedLocation);
     } else if (!isKept) {
       verdicts.cannotJudge(
@@ -251,5 +251,11 @@ final class AbandonedStorage {
               + "; check that its data is not needed",
           citedLocation);
     }
+  }
+
+  /** The label of a cloud resource does not include its state. */
+  private static String describeNew(Resource replacement, Resource old) {
+    return replacement.label()
+        + (replacement.label().equals(old.label()) ? " of another state" : "");
   }
 }

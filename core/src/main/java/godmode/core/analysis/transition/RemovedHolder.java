@@ -28,6 +28,12 @@ record RemovedHolder(Installation removed, RemainingResources remaining) {
         .ifPresent(storage -> judge(storage, verdicts));
   }
 
+  /** A whole root that goes keeps its resources, but its successor may create empty ones. */
+  private boolean isOrphanedInCloud(Resource storage) {
+    return removed.source().platform() == SourceFileKind.CLOUD
+        && remaining.covering(removed.environment(), storage.id()).isEmpty();
+  }
+
   private void judge(Resource storage, Verdicts verdicts) {
     boolean isApplierKnown = !storage.deletion().orElseThrow().owners().isEmpty();
     if (removed.environment().isForDevelopment()) {
@@ -37,7 +43,7 @@ record RemovedHolder(Installation removed, RemainingResources remaining) {
           "%s is removed from the files, and a tool that prunes may delete it; check how they are applied"
               .formatted(storage.label()),
           storage.at());
-    } else if (removed.traits().holder() == Traits.Holder.STORE) {
+    } else if (removed.traits().holder() == Traits.Holder.STORE || isOrphanedInCloud(storage)) {
       verdicts.cannotJudge(
           "it is removed, and nothing uses its data in %s any more; check that this has been moved or is not needed"
               .formatted(storage.label()),

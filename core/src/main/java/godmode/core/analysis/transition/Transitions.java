@@ -239,7 +239,7 @@ public record Transitions(
   private static void judgeWhatStays(
       Installation before, Installation after, Dependencies.Index dependencies, Verdicts verdicts) {
     for (Resource old : before.resources().stream().filter(Resource::isInUse).toList()) {
-      Optional<Resource> current = AbandonedStorage.same(old, after);
+      Optional<Resource> current = ResourceVariants.successor(old, before, after);
       // The fields of an object that is only referred to are not in the files.
       if (old.presence() == Resource.Presence.DECLARED) {
         current
