@@ -4,6 +4,10 @@ memcached:
   defaults: {storage: memory, cache-only: 'true'}
   unmodelled:
     memory-file: {changes: storage}
+# It keeps messages in memory until a queue is long, and has no replication.
+nsq:
+  source: https://nsq.io/overview/features_and_guarantees.html
+  defaults: {flush: never}
 citus:
   source:
     - repo:citusdata/citus_docs@74f978bccea9:admin_guide/cluster_management.rst
