@@ -417,7 +417,7 @@ final class PairPrompts {
         ? offer(
             alike,
             Field.HARM,
-            "What do users notice, such as 'Checkout can lose an order'? It opens the page.")
+            "What do users notice, such as 'Checkout can lose an order'? The page will say it.")
         : move;
   }
 

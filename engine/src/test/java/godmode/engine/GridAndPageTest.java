@@ -119,6 +119,34 @@ class GridAndPageTest {
   }
 
   @Test
+  void a_service_without_a_row_is_asked_about_and_each_harm_is_printed() throws IOException {
+    String pair = "  db and %s: {can-disagree: true, may-disagree: false, harm: %s}\n";
+    String page =
+        page(
+            new Shop(folder)
+                .with(
+                    "compose.yaml",
+                    """
+                    services:
+                      web: {image: acme/web, ports: ['80:80']}
+                      policy: {image: acme/policy}
+                      db: {image: 'postgres:17'}
+                      cache: {image: 'redis:7'}
+                      index: {image: 'opensearchproject/opensearch:2'}
+                    """)
+                .with(
+                    ".godmode/shop.design.yaml",
+                    "schema: 1\nfunctions: {buy: {covers: [web], without: {stops: [db]}}}\npairs:\n"
+                        + pair.formatted("cache", "Prices stay old")
+                        + pair.formatted("index", "Search misses products")));
+
+    assertThat(page)
+        .contains("Does any function need", "policy")
+        .containsOnlyOnce("Prices stay old")
+        .containsOnlyOnce("Search misses products");
+  }
+
+  @Test
   void late_is_a_guess_if_the_consumer_gets_the_messages_of_several_handlers() throws IOException {
     Cell ofOne = withoutMailer(events("order"));
     Cell ofSeveral = withoutMailer(events("order", "refund"));

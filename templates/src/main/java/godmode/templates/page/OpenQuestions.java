@@ -2,6 +2,7 @@ package godmode.templates.page;
 
 import godmode.core.analysis.function.Cell;
 import godmode.core.analysis.function.Grid;
+import godmode.core.analysis.function.UserFunction;
 import godmode.core.analysis.recovery.StoreRecovery;
 import godmode.core.facts.resource.Precaution;
 import godmode.core.facts.vocabulary.Grouping;
@@ -32,6 +33,7 @@ final class OpenQuestions {
     return Stream.of(
             functions(),
             backups(),
+            withoutRow(open),
             users(open),
             effects(open),
             unreadCode().filter(unused -> !open.isEmpty()))
@@ -67,6 +69,26 @@ final class OpenQuestions {
                                 .cited()
                                 .text("?")
                                 .asks(LineId.Kind.QUESTION.of("backup", store.component()))));
+  }
+
+  /** Without this, a service that the table leaves out would look as if nothing needed it. */
+  private Stream<Question> withoutRow(List<List<Cell>> open) {
+    List<String> omitted =
+        open.stream()
+            .filter(cells -> cells.stream().noneMatch(this::isWorthAsking))
+            .map(it -> it.get(0).component())
+            .filter(it -> !context.isStore(it) && grid.row(it).stream().noneMatch(Cell::isNews))
+            .toList();
+    if (omitted.isEmpty() || !grid.functions().stream().allMatch(UserFunction::isConfirmed)) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        context
+            .sentence(context.definition(omitted.get(0)))
+            .text("Does any function need ")
+            .names(omitted, "or")
+            .text("?")
+            .asks(LineId.Kind.QUESTION.of("unlisted")));
   }
 
   private Stream<Question> users(List<List<Cell>> open) {

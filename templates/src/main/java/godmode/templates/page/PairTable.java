@@ -143,7 +143,14 @@ final class PairTable {
 
   private Text wanted(Pair pair) {
     if (pair.isUnmet()) {
-      return context.sentence(List.of()).text("required, ").bold("not met").cell();
+      // The opening has room only for the harm of the first such pair.
+      boolean leads = lead().limit(1).anyMatch(it -> it.id().equals(id(pair)));
+      return context
+          .sentence(List.of())
+          .text("required, ")
+          .bold("not met")
+          .text(pair.harm().filter(unused -> !leads).map(it -> ": " + it).orElse(""))
+          .cell();
     }
     String required = pair.canDisagree().says(false) ? "required, met" : "required, status unknown";
     return Text.of(
