@@ -119,7 +119,7 @@ class PairsTest {
     String record = "functions: {checkout: {covers: [POST /orders], without: {late: [queue]}%s}}";
     Review open = review(withMessages(), record.formatted(""));
     Review settled = review(withMessages(), record.formatted(", notes: {queue: a job resends}"));
-    String answer = "For \"checkout\" without queue, the answer \"works; follow-up work is late\" ";
+    String answer = "For \"checkout\" without queue, the answer \"finishes late\" ";
     String overruled =
         answer + "overrules godmode's reading of the code, \"stops\" (web/app.py:8).";
     assertThat(lines(open, Section.Kind.DISAGREEMENTS))
@@ -142,7 +142,7 @@ class PairsTest {
         review(withRedis(INSERT), record + "page: {lines: {'pair:sync': {struck: true}}}");
     assertThat(lines(open, Section.Kind.DISAGREEMENTS))
         .containsExactly(
-            "For \"checkout\" without redis, the answer \"works; follow-up work is late\" disagrees with another answer. db and redis can disagree for good: nothing retries.");
+            "For \"checkout\" without redis, the answer \"finishes late\" disagrees with another answer. db and redis can disagree for good: nothing retries.");
     assertThat(lines(struck, Section.Kind.DISAGREEMENTS)).isEmpty();
   }
 
