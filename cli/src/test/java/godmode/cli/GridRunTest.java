@@ -183,7 +183,7 @@ class GridRunTest {
     shop.with(RECORD, answered("may-lose: true"));
     type("\r\rSend through an outbox\r" + ENTERS);
     assertThat(shop.text("docs/distributed/shop-cap-analysis.md"))
-        .contains("can lose work.** Send through an outbox.");
+        .contains("can lose work while search is down.** Send through an outbox.");
 
     shop.with(RECORD, answered("may-lose: false"));
     type("\r\rRetry the call\r" + ENTERS);
