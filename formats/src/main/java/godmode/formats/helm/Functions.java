@@ -98,7 +98,7 @@ final class Functions {
       result = result.isPresent() ? result : CollectionFunctions.call(name, arguments, budget);
       result = result.isPresent() ? result : conversion(name, arguments);
       return result.isPresent() ? result.get() : unknownResultOf(name);
-    } catch (IndexOutOfBoundsException | NumberFormatException e) {
+    } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
       return new Unknown("function " + name + " has invalid arguments");
     }
   }
