@@ -378,9 +378,13 @@ public final class MarkdownReport implements ReportWriter {
 
     private String summary() {
       long blockingCount = newFindings.stream().filter(gate::blocks).count();
+      String withoutBlock =
+          review.isDefective()
+              ? "A part of godmode failed, so this change was not fully checked."
+              : "No finding blocks this change.";
       String verdict =
           blockingCount == 0
-              ? "No finding blocks this change."
+              ? withoutBlock
               : ValueFormat.count(blockingCount, "finding")
                   + (blockingCount == 1 ? " blocks" : " block")
                   + " this change.";
