@@ -41,10 +41,6 @@ public final class RawSettingParser {
   private static final Pattern ERLANG_PAIR =
       Pattern.compile("\\{\\s*(\\w+)\\s*,\\s*(?:\\{\\s*\\[([^\\[\\]]*)]|\"?([\\w.]*))");
 
-  /** An image without a tag, or with one that names no version. */
-  private static final Pattern UNPINNED_IMAGE =
-      Pattern.compile("(?:docker\\.io/)?(?:library/)?([\\w/-]+)(?::(?:latest|alpine))?");
-
   private static final Pattern WORD = Pattern.compile("[^\\s\\\\]+");
 
   /** Matches {@code -Dkey=value}; group 1 is the key, and group 2 the value. */
@@ -135,10 +131,10 @@ public final class RawSettingParser {
     if (IMAGE_WITH_OWN_DEFAULTS.matcher(image).matches()) {
       return List.of(RawSetting.unseen("image " + image + " sets defaults of its own", at));
     }
-    Matcher floating = UNPINNED_IMAGE.matcher(image);
-    return floating.matches()
-        ? List.of(new RawSetting("FLOATING_IMAGE", floating.group(1), at))
-        : List.of();
+    return FloatingTag.of(image).stream()
+        .filter(FloatingTag::isNewestOnHub)
+        .map(it -> new RawSetting("FLOATING_IMAGE", it.name(), at))
+        .toList();
   }
 
   /**

@@ -1,5 +1,8 @@
 package godmode.rules.workload;
 
+import godmode.core.assembly.evidence.Mishap;
+import godmode.core.analysis.life.Life;
+
 import static godmode.core.judgment.review.RuleOutcome.holds;
 import static godmode.core.judgment.review.RuleOutcome.notApplicable;
 import static godmode.core.judgment.review.RuleOutcome.violated;
@@ -19,7 +22,10 @@ import godmode.core.judgment.review.Severity;
 import godmode.rules.fixes.PlacementFixes;
 import java.time.Duration;
 
-/** Flags liveness probes that restart a member while it recovers. */
+/**
+ * Reports the mishap {@code killed-recovery} as a warning, and notes a liveness probe that only
+ * outlasts a short recovery.
+ */
 @AutoService(Rule.class)
 @RuleMetadata(
     title = "a liveness probe restarts members that are recovering",
@@ -51,9 +57,7 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
     // The proposed probe allows five times the usual duration, as recovery grows with the data.
     long allowedSeconds = 5 * recovery.duration().toSeconds();
     return violated(
-            design.environment().isForDevelopment() || recovery.oftenEndsWithin(deadline)
-                ? Severity.INFO
-                : Severity.WARNING,
+            Life.of(design).has(Mishap.Kind.KILLED_RECOVERY, cluster.id()) && !design.environment().isForDevelopment() ? Severity.WARNING : Severity.INFO,
             "%s is restarted while it recovers: the liveness probe gives up after %d s",
             cluster.id(),
             deadline.toSeconds())

@@ -1,5 +1,7 @@
 package godmode.templates.failures;
 
+import godmode.core.judgment.risk.FirstRisks;
+
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.report.ReviewSection;
 import godmode.core.judgment.review.Finding;
@@ -23,7 +25,7 @@ public record ReportedRisks(String title, List<RiskRow> rows, boolean areNew, Li
   public static final ReportedRisks NONE =
       new ReportedRisks("", List.of(), /* areNew= */ false, List.of());
 
-  private static final int SHOWN_MAX = 3;
+  private static final int SHOWN_MAX = FirstRisks.COUNT;
 
   /**
    * Selects the risks.

@@ -22,6 +22,10 @@ public record Life(List<Mishap> mishaps) {
     return design.derived(Life.class, Life::compute);
   }
 
+  public boolean has(Mishap.Kind kind, String component) {
+    return mishaps.stream().anyMatch(it -> it.kind() == kind && it.owner().equals(component));
+  }
+
   private static Life compute(Design design) {
     Stream<Mishap> detected =
         design.wiring().stream()

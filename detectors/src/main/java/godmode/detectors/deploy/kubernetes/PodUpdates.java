@@ -1,5 +1,7 @@
 package godmode.detectors.deploy.kubernetes;
 
+import java.util.stream.Stream;
+
 import godmode.core.assembly.evidence.ObservedValue;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.SourceLocation;
@@ -19,7 +21,7 @@ final class PodUpdates {
   private PodUpdates() {}
 
   /**
-   * The update policy of a workload. Controllers other than Deployments delete a pod first, unless
+   * The update policy of a workload. Controllers other than Deployments and Rollouts delete a pod first, unless
    * a DaemonSet has a maxSurge.
    *
    * @param pods how many pods the update finds; empty if that is unknown
@@ -27,8 +29,7 @@ final class PodUpdates {
   static UpdatePolicy of(Workload workload, Optional<Integer> pods) {
     KubernetesObject object = workload.object();
     return new UpdatePolicy(
-        rolls(object)
-            ? Optional.of(order(object))
+        rolls(object) || isRollout(object) ? Optional.of(order(object))
             : Optional.of(
                     ObservedValue.byDefault(
                         Attributes.UPDATE_ORDER, UpdateOrder.STOP_FIRST, object.at()))
@@ -56,9 +57,7 @@ final class PodUpdates {
     if (type.filter(value -> value.written().equals("Recreate")).isPresent()) {
       return ObservedValue.stated(Attributes.UPDATE_ORDER, UpdateOrder.STOP_FIRST, at);
     }
-    Optional<ConfigNode> limits =
-        // OpenShift's DeploymentConfig calls the same block rollingParams.
-        strategy.flatMap(node -> node.at("rollingUpdate").or(() -> node.at("rollingParams")));
+    Optional<ConfigNode> limits = strategy.flatMap(PodUpdates::limits);
     int replicas =
         object.root().get("spec.replicas").flatMap(ConfigNode::number).orElse(1L).intValue();
     int surge = podCount(limits, "maxSurge", replicas, /* roundsUp= */ true);
@@ -74,11 +73,23 @@ final class PodUpdates {
         : ObservedValue.byDefault(Attributes.UPDATE_ORDER, order, at);
   }
 
+  /** Argo's canary and blue-green updates run the new pods beside the old ones. */
+  private static boolean isRollout(KubernetesObject object) {
+    return object.kind().equals("Rollout");
+  }
+
+  /** The block with maxSurge and maxUnavailable, by the names of Kubernetes, OpenShift and Argo. */
+  private static Optional<ConfigNode> limits(ConfigNode strategy) {
+    return Stream.of("rollingUpdate", "rollingParams", "canary")
+        .flatMap(it -> strategy.at(it).stream())
+        .findFirst();
+  }
+
   /** How many pods an update stops at once; empty if the number of pods is unknown. */
   private static Optional<ObservedValue<?>> stoppedAtOnce(
       Workload workload, Optional<Integer> pods) {
     ConfigNode root = workload.object().root();
-    boolean isDeployment = rolls(workload.object());
+    boolean isDeployment = rolls(workload.object()) || isRollout(workload.object());
     Optional<ConfigNode> strategy =
         root.get(isDeployment ? "spec.strategy" : "spec.updateStrategy");
     Optional<ConfigNode> recreate =
@@ -86,7 +97,7 @@ final class PodUpdates {
             .flatMap(it -> it.at("type"))
             .filter(type -> isDeployment && type.written().equals("Recreate"));
     Optional<ConfigNode> limits =
-        strategy.flatMap(it -> it.at("rollingUpdate").or(() -> it.at("rollingParams")));
+        strategy.flatMap(PodUpdates::limits);
     Optional<ConfigNode> decidingField =
         recreate.or(() -> limits.flatMap(it -> it.at("maxUnavailable")));
     if (decidingField

@@ -40,7 +40,7 @@ public final class DeletedVolumes extends LifeQuestion {
     RepositoryText text = RepositoryText.of(living.repository());
     // Compose leaves external volumes alone.
     return text.with(REMOVES).stream()
-        .filter(it -> it.path().matches(FillingHost.PIPELINE) && !text.has("\\bexternal: *true"))
+        .filter(it -> RepositoryText.isPipeline(it) && !text.has("\\bexternal: *true"))
         .filter(it -> restartsOnServer(Shell.sourceOf(it).orElse(""), unit))
         .flatMap(it -> RepositoryText.find(it, 1, REMOVES).stream())
         .map(at -> Mishap.Kind.DELETED_VOLUMES.of(unit.name(), at));

@@ -29,15 +29,8 @@ public final class EarlyTraffic extends LifeQuestion {
                 .order()
                 .filter(it -> it.value() == UpdateOrder.OVERLAP)
                 .isPresent();
-    // A container that only sleeps never listens, so a probe would keep it unready for ever.
-    boolean isIdle =
-        new StartChain(living)
-            .calls().stream()
-                .reduce((first, last) -> last)
-                .filter(it -> it.words().get(0).matches("(\\S*/)?(sleep|tail|pause)"))
-                .isPresent();
     return unit.orchestration().probes().holdsBackTraffic().stream()
-        .filter(it -> !it.value() && hasSubstitute && !isIdle && !unit.holdsState())
+        .filter(it -> !it.value() && hasSubstitute  && !unit.holdsState())
         .map(
             it ->
                 Mishap.Kind.EARLY_TRAFFIC.of(living.name(), it.at()).repairedBy(portProbe(living)));

@@ -24,8 +24,7 @@ abstract class LifeQuestion implements Detector {
       ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     for (LivingUnit living : LivingUnit.all(repository, catalog)) {
       DeployedUnit unit = living.unit();
-      boolean isOff = unit.count().filter(it -> it.value() == 0).isPresent();
-      if (!isOff && (includesJobs() || !unit.isJob())) {
+      if (includesJobs() || !unit.isJob()) {
         ask(living).forEach(mishap -> report(mishap, unit, sink));
       }
     }

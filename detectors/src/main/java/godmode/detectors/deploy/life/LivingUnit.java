@@ -18,7 +18,7 @@ import java.util.Optional;
 /** A unit with everything that a question about its life may need. */
 record LivingUnit(DeployedUnit unit, UnitGroup group, UnitImage image, TechnologyLookup catalog) {
 
-  /** The units of all platforms, including jobs. */
+  /** The units of all platforms that do any work, including jobs. */
   static List<LivingUnit> all(ParsedRepository repository, TechnologyLookup catalog) {
     return repository.derived(
         LivingUnit.class,
@@ -34,8 +34,11 @@ record LivingUnit(DeployedUnit unit, UnitGroup group, UnitImage image, Technolog
                                         group,
                                         UnitImage.of(
                                             unit, /* isSidecar= */ false, repository, catalog),
-                                        catalog)))
-                .toList());
+                                        catalog))).filter(LivingUnit::works).toList());
+  }
+
+  private boolean works() {
+    return unit.count().filter(it -> it.value() == 0).isEmpty() && !new StartChain(this).isIdle();
   }
 
   String name() {

@@ -1,5 +1,7 @@
 package godmode.detectors.deploy.life;
 
+import godmode.formats.settings.FloatingTag;
+
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Mishap;
 import godmode.core.facts.catalog.Technology;
@@ -17,10 +19,6 @@ import java.util.stream.Stream;
 /** Can the next pull bring a version that refuses the data, or no image at all? */
 @AutoService(Detector.class)
 public final class MovingTag extends LifeQuestion {
-  /** Matches a tag without a version of the program: {@code latest}, {@code alpine3.20}. */
-  private static final Pattern NO_VERSION =
-      Pattern.compile("(alpine[\\d.]*+|ubi\\d++|oraclelinux\\d++|[a-z_-])*+");
-
   @Override
   public String id() {
     return "life-moving-tag";
@@ -70,7 +68,7 @@ public final class MovingTag extends LifeQuestion {
         .filter(it -> it.text("except").filter(repository::matches).isEmpty())
         .filter(
             it ->
-                NO_VERSION.matcher(tag).matches()
+                FloatingTag.of(reference).isPresent()
                     || it.text("moves").filter(tag::matches).isPresent())
         .map(
             it ->

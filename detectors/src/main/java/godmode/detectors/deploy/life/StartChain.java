@@ -39,7 +39,7 @@ final class StartChain {
   private static final Pattern BACKGROUND = Pattern.compile("(?m)^[^#\\n]*[^&>|#\\n]&(?=\\s|$)");
 
   private static final Set<String> REMARKS = Set.of("echo", "printf", "exit", "true", ":");
-  private static final Set<String> IDLE = Set.of("wait", "tail", "sleep");
+  private static final Set<String> IDLE = Set.of("wait", "tail", "sleep", "pause");
 
   /**
    * Official images whose entry point ends with {@code exec "$@"}, if they have one. Unless they
@@ -63,6 +63,7 @@ final class StartChain {
   record Barrier(String what, SourceLocation at, Optional<Repair> repair) {}
 
   private final LivingUnit living;
+ private final boolean hasKnownEntrypoint;
   private final List<Call> calls = new ArrayList<>();
   private final List<Barrier> barriers = new ArrayList<>();
 
@@ -87,8 +88,8 @@ final class StartChain {
                         .filter(unused -> ownEntrypoint.isEmpty())
                         .flatMap(Dockerfile::command)
                         .map(StartChain::ofImage));
-    mayForward =
-        (entrypoint.isEmpty() && !PLAIN_IMAGE.matcher(living.baseImage().repository()).matches())
+    hasKnownEntrypoint = entrypoint.isPresent() || hasPlainImage(living);
+ mayForward = !hasKnownEntrypoint
             || living
                 .unit()
                 .declaration()
@@ -122,9 +123,25 @@ final class StartChain {
     return calls;
   }
 
+  /** Whether the container only waits, as a placeholder or for somebody to open a shell in it. */
+  boolean isIdle() {
+    List<String> programs =
+        calls.stream()
+            .map(it -> RepositoryPath.name(it.words().get(0)))
+            .filter(it -> !REMARKS.contains(it))
+            .toList();
+    // An unknown entry point may start a server before it runs the command.
+    return hasKnownEntrypoint && !programs.isEmpty() && IDLE.containsAll(programs);
+  }
+
   /** The shells that hold SIGTERM back, the outermost first. */
   List<Barrier> barriers() {
     return mayForward ? List.of() : barriers;
+  }
+
+  /** Whether the image is, or is built from, one that prepares nothing for an application. */
+  static boolean hasPlainImage(LivingUnit living) {
+    return PLAIN_IMAGE.matcher(living.baseImage().repository()).matches();
   }
 
   private Optional<Call> own(String field) {
@@ -294,7 +311,7 @@ final class StartChain {
   private boolean isDash(String shell) {
     DeployedUnit.Image image = living.baseImage();
     return RepositoryPath.name(shell).equals("sh")
-        && PLAIN_IMAGE.matcher(image.repository()).matches()
+        && hasPlainImage(living)
         && !WITHOUT_DASH.matcher(image.reference()).find()
         && !living.image().mentions("SHELL [");
   }

@@ -48,6 +48,10 @@ public final class RepositoryText {
         });
   }
 
+  public static boolean isPipeline(SourceFile file) {
+    return file.path().matches("\\.github/workflows/.*|\\.gitlab-ci.*");
+  }
+
   public boolean has(String expression) {
     return !with(expression).isEmpty();
   }

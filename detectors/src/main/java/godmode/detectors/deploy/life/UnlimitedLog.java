@@ -1,0 +1,63 @@
+package godmode.detectors.deploy.life;
+
+import godmode.core.facts.fact.SourceLocation;
+import godmode.core.facts.fact.Certainty;
+import java.util.stream.Stream;
+import java.util.List;
+import godmode.detectors.deploy.unit.DeployedUnit;
+import godmode.core.assembly.evidence.Repair;
+import godmode.detectors.deploy.lifecycle.RepositoryText;
+import godmode.core.facts.fact.Ground;
+import com.google.auto.service.AutoService;
+import godmode.detectors.deploy.unit.DataMounts;
+import godmode.detectors.Detector;
+import godmode.core.assembly.evidence.Mishap;
+
+/** Can the log of a container fill the disk of a host that holds data? */
+@AutoService(Detector.class)
+public final class UnlimitedLog extends LifeQuestion {
+  /** Finds the options of the engine that set a default for all containers. */
+  private static final String ENGINE_LOG_OPTIONS =
+      "log[-_](driver|opts?)\\b|/var/lib/docker/containers/\\*/\\*\\S*log *\\{";
+
+  @Override
+  public String id() {
+    return "life-unlimited-log";
+  }
+
+  @Override
+  Stream<Mishap> ask(LivingUnit living) {
+    boolean isUnlimited =
+        living.field("logging").filter(it -> !it.isMapping()).isEmpty()
+            && living.field("logging.driver").stream()
+                .allMatch(it -> it.written().equals("json-file"))
+            && living.field("logging.options.max-size").isEmpty();
+    if (!living.group().platform().equals("compose")
+        || !isUnlimited
+        || !isBusy(living)
+        || living.group().servers().stream().allMatch(it -> DataMounts.of(it).isEmpty())
+        || RepositoryText.of(living.repository()).has(ENGINE_LOG_OPTIONS)) {
+      return Stream.empty();
+    }
+    SourceLocation at = living.unit().at();
+    return Stream.of(
+        Mishap.Kind.UNLIMITED_LOG
+            .of(living.name(), at)
+            .known(Certainty.of(Ground.DEFAULT))
+            .repairedBy(
+                List.of(
+                    // Other drivers, which may be the default of the host, reject these options.
+                    new Repair.SetKey(at, "logging.driver", "json-file"),
+                    new Repair.SetKey(at, "logging.options.max-size", "20m"),
+                    new Repair.SetKey(at, "logging.options.max-file", "\"5\""))));
+  }
+
+  /** A log grows with the work of a store, an application or a server, but not of a helper. */
+  private static boolean isBusy(LivingUnit living) {
+    DeployedUnit unit = living.unit();
+    return unit.holdsState()
+        || unit.technology().isPresent()
+        || living.image().isInRepository()
+        || Stream.of("ports", "expose", "depends_on").anyMatch(it -> living.field(it).isPresent());
+  }
+}
