@@ -10,3 +10,7 @@ CMD ["sh", "start.sh"]
 
 FROM app AS npm
 CMD ["npm", "start"]
+
+FROM app AS unprivileged
+RUN mkdir uploads && chown 1000 uploads
+USER 1000

@@ -32,5 +32,17 @@ services:
     command: [sh, -c, python /manage.py migrate && exec sleep 1000]
     volumes: ["./manage.py:/manage.py:ro"]
     depends_on: {db: {condition: service_healthy}}
+  release:
+    build: {context: ., target: app}
+    restart: always
+    command: [node, app.js]
+    volumes: ["release:/app/uploads"]
+  unprivileged:
+    build: {context: ., target: unprivileged}
+    restart: always
+    command: [node, app.js]
+    volumes: ["uploads:/app/uploads"]
 volumes:
   notes:
+  release:
+  uploads:

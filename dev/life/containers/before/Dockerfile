@@ -10,3 +10,6 @@ CMD ["sh", "start.sh"]
 
 FROM app AS npm
 CMD ["npm", "start"]
+
+FROM app AS unprivileged
+USER 1000

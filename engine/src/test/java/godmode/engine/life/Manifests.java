@@ -1,5 +1,7 @@
 package godmode.engine.life;
 
+import java.util.Map;
+
 /** Small deployments of one application, {@code web}. */
 final class Manifests {
   private Manifests() {}
@@ -30,6 +32,17 @@ final class Manifests {
         spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}
         """
         .formatted(replicas, fields);
+  }
+
+  /** A Compose service with further fields in line 2, whose Dockerfile has ; between its lines. */
+  static Map<String, String> built(String dockerfile, String fields) {
+    return Map.of(
+        "compose.yaml",
+        "services:\n  web: {build: ., %s}\nvolumes: {files: {}}\n".formatted(fields),
+        "Dockerfile",
+        dockerfile.replace("; ", "\n"),
+        "package.json",
+        "{\"name\": \"web\"}");
   }
 
   /** An ECS service behind a target group, with further arguments in line 5. */

@@ -1,5 +1,8 @@
 package godmode.engine.life;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.assembly.evidence.Mishap;
@@ -177,7 +180,7 @@ class RedeployTest {
     String commands = "docker compose down -v && docker compose up -d";
     assertThat(pipeline("ssh shop.example.com '" + commands + "'"))
         .containsExactly(
-            ".github/workflows/deploy.yml:5 Each deployment deletes the data of db: the pipeline runs docker compose down with --volumes on the server");
+            ".github/workflows/deploy.yml:5 Each deployment deletes the data of db: .github/workflows/deploy.yml runs docker compose down with --volumes");
     assertThat(pipeline("ssh shop.example.com uptime\n      - run: " + commands)).isEmpty();
   }
 
@@ -254,5 +257,23 @@ class RedeployTest {
 
   private List<String> lines(Map<String, String> files) {
     return Days.of(folder, files).lines(Mishap.Moment.REDEPLOY);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      deploy.sh ! docker compose down -v; docker compose up -d ! true
+      deploy.sh ! if [ -n "$RESET" ]; then docker compose down -v; fi; docker compose up -d ! false
+      deploy.sh ! read -p Sure; docker compose down -v; docker compose up -d ! false
+      reset.sh ! docker compose down -v; docker compose up -d ! false
+      """)
+  void a_deploy_script_deletes_data_if_it_always_removes_the_volumes(String file, String script, boolean deletes) {
+    String compose = "services: {db: {image: 'postgres:16', volumes: ['db:/var/lib/postgresql/data']}}\nvolumes: {db: {}}";
+
+    assertThat(Days.of(folder, Map.of("compose.yaml", compose, file, script)).lines(Mishap.Kind.DELETED_VOLUMES))
+        .isEqualTo(deletes ? List.of("deploy.sh:1 Each deployment deletes the data of db: deploy.sh runs docker compose down with --volumes") : List.of());
   }
 }

@@ -1,5 +1,7 @@
 package godmode.engine.life;
 
+import java.util.HashMap;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.assembly.evidence.Mishap.Kind;
@@ -176,5 +178,47 @@ final class ReplacementTest {
     assertThat(Days.of(folder, files).lines(Kind.UNSAVED_FILES))
         .containsExactly(
             "? .env:1 What is written to /srv/uploads in web is lost with the container: UPLOAD_DIR points there, and no persistent volume is mounted there");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      WORKDIR /app; COPY . . ! volumes: ["files:/app"] ! compose.yaml:2 After a deploy, the old files stay in /app of web: the volume files hides those of the new image, and Docker fills a volume only while it is empty
+      COPY . /app/ ! volumes: ["files:/app/public"] ! compose.yaml:2 After a deploy, the old files stay in /app/public of web: the volume files hides those of the new image, and Docker fills a volume only while it is empty
+      COPY . /app/ ! volumes: ["files:/app/public"], command: "sh -c 'cp -r dist/. public && exec serve'" !
+      WORKDIR /app; COPY . . ! volumes: ["files:/app/uploads"] !
+      WORKDIR /app; COPY . . ! volumes: [".:/app"] !
+      COPY seed /app/data ! volumes: ["files:/app/data"] !
+      """)
+  void a_named_volume_hides_the_files_of_a_new_image(String steps, String fields, String expected) {
+    assertThat(Days.of(folder, Manifests.built("FROM node:22; " + steps, fields)).lines(Kind.HIDDEN_RELEASE))
+        .isEqualTo(Stream.ofNullable(expected).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      prisma/schema.prisma ! url = "file:./shop.db" ! shop.db ! schema.prisma
+      prisma/schema.prisma ! url = env("DATABASE_URL") ! !
+      shop/settings.py ! "NAME": BASE_DIR / "db.sqlite3", ! db.sqlite3 ! DATABASES
+      shop/settings.py ! "NAME": BASE_DIR / "db.sqlite3", "ENGINE": "postgresql" ! !
+      config/environments/production.rb ! config.active_storage.service = :local ! storage ! config.active_storage.service
+      config/environments/production.rb ! config.active_storage.service = :amazon ! !
+      config/database.yml ! `  database: storage/production.sqlite3` ! storage/production.sqlite3 ! database.yml
+      appsettings.json ! {"ConnectionStrings": {"Shop": "Data Source=shop.db"}} ! shop.db ! ConnectionStrings
+      """)
+  void the_settings_of_a_framework_name_paths_that_need_a_volume(String file, String text, String path, String setting) {
+    Map<String, String> files = new HashMap<>(Manifests.built("FROM debian", "init: true"));
+    files.putAll(Map.of(file, text, "user.rb", "has_one_attached :photo", "Shop.cs", "class Shop { void Use() { o.UseSqlite(c); } }"));
+
+    assertThat(Days.of(folder, files).lines(Kind.UNSAVED_FILES))
+        .isEqualTo(Stream.ofNullable(path)
+            .map(it -> "%s:1 What is written to %s in web is lost with the container: %s points there, and no persistent volume is mounted there".formatted(file, it, setting)).toList());
   }
 }

@@ -145,4 +145,86 @@ final class StartTest {
     assertThat(Days.of(folder, files).lines(Kind.MISSING_KEY))
         .isEqualTo(Stream.ofNullable(expected).toList());
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      FROM node:22-slim ! healthcheck: {test: [CMD, curl, -f, localhost]} ! compose.yaml:2 The health check of web can never pass, so it cannot show a real failure: it calls curl, which node:22-slim does not have
+      FROM node:22-alpine; HEALTHCHECK --interval=5s CMD curl -f localhost || exit 1 ! init: true ! Dockerfile:2 The health check of web can never pass, so it cannot show a real failure: it calls curl, which node:22-alpine does not have
+      FROM debian AS a; RUN apt-get install curl; FROM debian ! healthcheck: {test: curl localhost} ! compose.yaml:2 The health check of web can never pass, so it cannot show a real failure: it calls curl, which debian does not have
+      FROM node:22; CMD ["serve", "--port", "80"] ! healthcheck: {test: "curl localhost:8080"} ! compose.yaml:2 The health check of web can never pass, so it cannot show a real failure: it asks port 8080, but the command listens on 80
+      FROM node:22; CMD ["serve", "--port", "80"] ! healthcheck: {test: "curl localhost:80"} !
+      FROM node:22; CMD ["serve", "--port", "80"] ! environment: {METRICS: 81}, healthcheck: {test: "curl localhost:81"} !
+      FROM node:22-slim; RUN apt-get install curl ! healthcheck: {test: curl localhost} !
+      FROM node:22-slim; RUN ./setup.sh ! healthcheck: {test: curl localhost} !
+      FROM node:22-alpine ! healthcheck: {test: wget localhost} !
+      FROM node:22-alpine ! healthcheck: {test: curl localhost || wget localhost} !
+      FROM node:22-slim; HEALTHCHECK CMD curl localhost ! healthcheck: {disable: true} !
+      """)
+  void a_health_check_needs_its_program_and_its_port(String dockerfile, String fields, String expected) {
+    assertThat(Days.of(folder, Manifests.built(dockerfile, fields)).lines(Kind.FAILING_CHECK, Kind.USELESS_CHECK))
+        .isEqualTo(Stream.ofNullable(expected).toList());
+  }
+
+  @Test
+  void a_check_that_cannot_pass_stops_whatever_waits_for_it() {
+    String compose =
+        """
+        services:
+          login: {image: "quay.io/keycloak/keycloak:26.0", healthcheck: {test: curl localhost}}
+          web: {image: "example.org/web:1", depends_on: {login: {condition: service_healthy}}}
+        """;
+
+    assertThat(Days.of(folder, Map.of("compose.yaml", compose)).lines(Kind.FAILING_CHECK))
+        .containsExactly("compose.yaml:2 The health check of login can never pass, so web never starts: it calls curl, which keycloak/keycloak:26.0 does not have");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      FROM node:22; USER node ! files:/app/uploads ! compose.yaml:2 On a new volume, writes to /app/uploads in web fail: it runs as node, and the image lacks that folder, so Docker creates it for root
+      FROM node:22; RUN install -d -o node /app/uploads; USER node ! files:/app/uploads !
+      FROM node:22; USER node ! files:/app/uploads:ro !
+      FROM node:22; USER node ! ./files:/app/uploads !
+      FROM node:22; USER root ! files:/app/uploads !
+      """)
+  void a_new_volume_belongs_to_root_unless_the_image_has_its_folder(String dockerfile, String mount, String expected) {
+    assertThat(Days.of(folder, Manifests.built(dockerfile, "volumes: ['" + mount + "']")).lines(Kind.UNWRITABLE_VOLUME))
+        .isEqualTo(Stream.ofNullable(expected).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      restart: on-failure, ports: [80] ! compose.yaml:2 A reboot of the host may leave web stopped: restart: on-failure does not start a container that ended cleanly at the shutdown
+      restart: always, ports: [80] !
+      restart: on-failure !
+      """)
+  void a_server_that_restarts_only_on_failure_misses_a_reboot(String fields, String expected) {
+    assertThat(Days.of(folder, Manifests.built("FROM node:22", fields)).lines(Kind.MISSED_BOOT))
+        .isEqualTo(Stream.ofNullable(expected).toList());
+  }
+
+  @Test
+  void a_canary_rollout_runs_old_and_new_pods_together() {
+    String rollout =
+        Manifests.deployment(1, "args: [serve]")
+            .replace("apps/v1", "argoproj.io/v1alpha1")
+            .replace("Deployment", "Rollout")
+            .replace("replicas: 1", "replicas: 1\n  strategy: {canary: {steps: [{setWeight: 10}]}}");
+    Days days = Days.of(folder, Map.of("web.yaml", rollout));
+
+    assertThat(days.lines(Kind.EARLY_TRAFFIC, Kind.DEPLOY_GAP))
+        .containsExactly("web.yaml:12 Each rollout sends requests to pods of web that are still starting: there is no readiness probe");
+    assertThat(days.system().risks()).noneMatch(it -> it.fix().action().contains("update strategy"));
+  }
 }

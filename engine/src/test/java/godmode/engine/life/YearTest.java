@@ -1,5 +1,9 @@
 package godmode.engine.life;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.stream.Stream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.assembly.evidence.Mishap.Kind;
@@ -33,10 +37,6 @@ class YearTest {
             Map.of("compose.yaml", postgres("logging: {driver: journald}")),
             Map.of("compose.yaml", postgres(""), "host/daemon.json", "{\"log-driver\": \"local\"}"),
             Map.of("compose.dev.yaml", postgres("")),
-            Map.of(
-                "compose.yaml",
-                postgres("logging: {driver: local}")
-                    .replace("services:\n", "services:\n  renew: {image: certbot/certbot}\n")),
             Map.of("compose.yaml", "services: {web: {image: 'nginx:1.27'}}"))) {
       assertThat(Days.of(folder, files).lines(Kind.UNLIMITED_LOG)).as("%s", files).isEmpty();
     }
@@ -124,5 +124,45 @@ class YearTest {
 
   private List<String> growth(String compose) {
     return Days.of(folder, Map.of("compose.yaml", compose)).lines(Kind.GROWING_DATA);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      certonly --webroot ! init: true ! compose.yaml:3 The TLS certificate of edge expires within 90 days: certbot only requests it, and nothing in this repository renews it
+      sh -c 'while certbot renew; do sleep 12h; done' ! init: true ! compose.yaml:2 Clients of edge may get an expired TLS certificate: certbot renews the files, but nothing in this repository reloads the server afterwards
+      sh -c 'while certbot renew; do sleep 12h; done' ! command: "sh -c 'while sleep 6h; do nginx -s reload; done & exec nginx'" !
+      """)
+  void a_certificate_must_be_renewed_and_loaded(String command, String fields, String expected) {
+    String compose =
+        """
+        services:
+          edge: {image: "nginx:1.27", volumes: ["./tls:/etc/letsencrypt"], %s}
+          certbot: {image: certbot/certbot, volumes: ["./tls:/etc/letsencrypt"], command: "%s"}
+        """
+            .formatted(fields, command);
+    Map<String, String> files = Map.of("compose.yaml", compose, "first.sh", "docker compose exec edge nginx -s reload");
+
+    assertThat(Days.of(folder, files).lines(Kind.UNRENEWED_CERTIFICATE, Kind.UNLOADED_CERTIFICATE))
+        .isEqualTo(Stream.ofNullable(expected).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      ENV NODE_OPTIONS=--max-old-space-size=4096 ! Dockerfile:2 The kernel may kill web for lack of memory: its heap or cache may grow to 4096 MiB, but its container is limited to 1024 MiB
+      CMD ["java", "-Xmx2g", "-jar", "a.jar"] ! Dockerfile:2 The kernel may kill web for lack of memory: its heap or cache may grow to 2048 MiB, but its container is limited to 1024 MiB
+      ENV NODE_OPTIONS=--max-old-space-size=4096; CMD ["node", "--max-old-space-size=700", "a.js"] !
+      """)
+  void a_heap_must_fit_into_its_container(String steps, String expected) {
+    Days days = Days.of(folder, Manifests.built("FROM node:22; " + steps, "mem_limit: 1g"));
+
+    assertThat(days.lines(Kind.OVERSIZED_MEMORY)).isEqualTo(Stream.ofNullable(expected).toList());
   }
 }

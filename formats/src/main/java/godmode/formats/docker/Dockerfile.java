@@ -23,6 +23,9 @@ import java.util.Optional;
  *     names, also in the stages from which it copies; they may have wildcards and unknown variables
  * @param steps the arguments of {@code RUN} and {@code WORKDIR} in the same stages, with the values
  *     of known variables
+ * @param ownSteps those steps whose results are in the image, without the stages from which it copies
+ * @param destinations the paths in the image that {@code COPY} and {@code ADD} write to
+ * @param healthCheck the arguments of {@code HEALTHCHECK}, as written
  * @param entrypoint the arguments of {@code ENTRYPOINT}, as written
  * @param command the arguments of {@code CMD}, as written
  * @param user the argument of {@code USER}, as written
@@ -37,7 +40,7 @@ public record Dockerfile(
     Map<String, ConfigNode> environment,
     List<ConfigNode> archives,
     List<String> copied,
-    List<String> steps,
+    List<String> steps, List<String> ownSteps, List<ConfigNode> destinations, Optional<ConfigNode> healthCheck,
     Optional<ConfigNode> entrypoint,
     Optional<ConfigNode> command,
     Optional<ConfigNode> user,
@@ -49,7 +52,7 @@ public record Dockerfile(
     environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
     archives = List.copyOf(archives);
     copied = List.copyOf(copied);
-    steps = List.copyOf(steps);
+    steps = List.copyOf(steps); ownSteps = List.copyOf(ownSteps); destinations = List.copyOf(destinations);
     volumes = List.copyOf(volumes);
     problems = List.copyOf(problems);
   }

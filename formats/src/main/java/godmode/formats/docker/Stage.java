@@ -45,6 +45,13 @@ final class Stage {
   /** The arguments of its {@code RUN} and {@code WORKDIR} instructions. */
   final List<String> steps = new ArrayList<>();
 
+  /** The same, after those of the stages on which it is based. */
+  final List<String> ownSteps = new ArrayList<>();
+
+  /** The paths to which it and the stages on which it is based copy. */
+  final List<ConfigNode> destinations = new ArrayList<>();
+
+  Optional<ConfigNode> healthCheck = Optional.empty();
   Optional<Stage> parent = Optional.empty();
   Optional<ConfigNode> entrypoint = Optional.empty();
   Optional<ConfigNode> command = Optional.empty();
@@ -88,7 +95,7 @@ final class Stage {
     command = parent.command;
     user = parent.user;
     workdir = parent.workdir;
-    volumes.addAll(parent.volumes);
+    volumes.addAll(parent.volumes); ownSteps.addAll(parent.ownSteps); destinations.addAll(parent.destinations); healthCheck = parent.healthCheck;
   }
 
   void read(Instruction instruction) {
@@ -114,7 +121,8 @@ final class Stage {
       case "VOLUME" ->
           ShellWords.ofCommand(instruction.arguments().replaceAll("[\\[\\],]", " "))
               .forEach(path -> volumes.add(value(instruction.place(), path)));
-      case "USER" -> user = Optional.of(written(instruction));
+      case "HEALTHCHECK" -> healthCheck = Optional.of(written(instruction));
+ case "USER" -> user = Optional.of(written(instruction));
       case "ENTRYPOINT" -> {
         entrypoint = Optional.of(written(instruction));
         // A new entrypoint resets the command of the base stage, but not one of this stage.
@@ -183,6 +191,9 @@ final class Stage {
     origin.ifPresent(
         stageOrImage -> origins.add(value(instruction.place(), stageOrImage).written()));
     // The last path is the destination.
+    paths.stream().skip(Math.max(1, paths.size() - 1))
+        .map(path -> path.startsWith("/") || path.startsWith("$") ? path : workdir.orElse("") + "/" + path)
+        .forEach(path -> destinations.add(value(instruction.place(), path)));
     for (String path : paths.subList(0, Math.max(0, paths.size() - 1))) {
       ConfigNode source = value(instruction.place(), path);
       // With --from, the path is in another stage or image, not in the build context.
@@ -196,7 +207,7 @@ final class Stage {
   }
 
   private void readStep(Instruction instruction) {
-    steps.add(value(instruction.place(), instruction.arguments()).written());
+    String step = value(instruction.place(), instruction.arguments()).written(); steps.add(step); ownSteps.add(step);
     for (String word : words(instruction)) {
       List<String> mount = List.of(word.replaceFirst("^--mount=", "").split(",", -1));
       // RUN --mount=type=bind reads files like COPY, and bind is the default type.

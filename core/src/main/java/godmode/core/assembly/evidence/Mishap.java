@@ -45,11 +45,11 @@ public record Mishap(
   public enum Kind {
     // It starts.
     MISSING_KEY(Moment.START),
-    EARLY_TRAFFIC(Moment.START),
+    FAILING_CHECK(Moment.START), USELESS_CHECK(Moment.START), UNWRITABLE_VOLUME(Moment.START), EARLY_TRAFFIC(Moment.START),
     KILLED_START(Moment.START),
     KILLED_RECOVERY(Moment.START),
     EARLY_MIGRATION(Moment.START),
-    RACING_MIGRATIONS(Moment.START),
+    RACING_MIGRATIONS(Moment.START), MISSED_BOOT(Moment.START),
 
     // It stops.
     LOST_SIGNAL(Moment.STOP),
@@ -60,7 +60,7 @@ public record Mishap(
     // It is replaced.
     UNSAVED_FILES(Moment.REPLACEMENT),
     UNSHARED_FILES(Moment.REPLACEMENT),
-    STALE_ADDRESS(Moment.REPLACEMENT),
+    HIDDEN_RELEASE(Moment.REPLACEMENT), STALE_ADDRESS(Moment.REPLACEMENT),
     UNDONE_SCALING(Moment.REPLACEMENT),
     DEPLOY_GAP(Moment.REPLACEMENT),
 
@@ -76,7 +76,7 @@ public record Mishap(
 
     // It runs for a year.
     GROWING_DATA(Moment.YEAR),
-    UNPRUNED_BACKUPS(Moment.YEAR),
+    OVERSIZED_MEMORY(Moment.YEAR), UNRENEWED_CERTIFICATE(Moment.YEAR), UNLOADED_CERTIFICATE(Moment.YEAR), UNPRUNED_BACKUPS(Moment.YEAR),
     KEPT_IMAGES(Moment.YEAR),
     UNLIMITED_LOG(Moment.YEAR),
 

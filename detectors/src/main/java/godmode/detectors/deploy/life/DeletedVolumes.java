@@ -1,5 +1,11 @@
 package godmode.detectors.deploy.life;
 
+import java.util.regex.MatchResult;
+import godmode.formats.shell.ScriptOutline;
+import godmode.core.facts.fact.SourceLocation;
+import godmode.core.assembly.evidence.SourceFile;
+import java.util.stream.Collectors;
+
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Mishap;
 import godmode.core.facts.vocabulary.Orchestrator;
@@ -13,15 +19,18 @@ import godmode.formats.shell.Shell;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Does a pipeline remove the volumes of a Compose project before it starts the project again? */
+/** Does a deploy remove the volumes of a Compose project before it starts the project again? */
 @AutoService(Detector.class)
 public final class DeletedVolumes extends LifeQuestion {
-  private static final String REMOVES =
+  static final String REMOVES =
       "compose( -\\S+( [^-\\s]\\S*)?)* down( -\\S+)* (-v|--volumes)\\b";
 
   /** Finds such a command in the step that opens an SSH session, with no condition in between. */
   private static final String ON_SERVER =
       "(?s)\\bssh\\b(?:(?!\\n *(?:- |#[^\\n]* down )|\\b(?:if|case|runs-on)\\b).){0,1500}+";
+
+  private static final Pattern DEPLOY_SCRIPT =
+      Pattern.compile("(?i)(?!.*(test|e2e|dev|local|demo|reset|clean|fresh|init|first))(.*/)?[\\w.-]*(deploy|update|upgrade|release)[\\w.-]*\\.sh");
 
   private static final Pattern RESTARTS = Pattern.compile("(?s)" + REMOVES + ".*\\bup\\b");
 
@@ -40,18 +49,34 @@ public final class DeletedVolumes extends LifeQuestion {
     RepositoryText text = RepositoryText.of(living.repository());
     // Compose leaves external volumes alone.
     return text.with(REMOVES).stream()
-        .filter(it -> RepositoryText.isPipeline(it) && !text.has("\\bexternal: *true"))
-        .filter(it -> restartsOnServer(Shell.sourceOf(it).orElse(""), unit))
+        .filter(it -> mayDeploy(it) && !text.has("\\bexternal: *true"))
+        .filter(it -> restarts(commandsOnServer(it), unit))
         .flatMap(it -> RepositoryText.find(it, 1, REMOVES).stream())
-        .map(at -> Mishap.Kind.DELETED_VOLUMES.of(unit.name(), at));
+        .map(at -> Mishap.Kind.DELETED_VOLUMES.of(unit.name(), at, at.file()));
   }
 
-  private static boolean restartsOnServer(String pipeline, DeployedUnit unit) {
+  static boolean mayDeploy(SourceFile file) {
+    return RepositoryText.isPipeline(file) || DEPLOY_SCRIPT.matcher(file.path()).matches();
+  }
+
+  /** The texts that run at each deployment, without a condition or a question. */
+  private static Stream<String> commandsOnServer(SourceFile file) {
+    String source = Shell.sourceOf(file).orElse("");
+    if (RepositoryText.isPipeline(file)) {
+      return Pattern.compile(ON_SERVER).matcher(source).results().map(MatchResult::group);
+    }
+    return Stream.of(
+        ScriptOutline.of(source, SourceLocation.startOf(file.path())).stream()
+            .takeWhile(it -> !it.words().get(0).equals("read"))
+            .filter(ScriptOutline.Call::isPlain)
+            .map(it -> String.join(" ", it.words()))
+            .collect(Collectors.joining("\n")));
+  }
+
+  private static boolean restarts(Stream<String> commands, DeployedUnit unit) {
     String file = RepositoryPath.name(unit.at().file());
-    return Pattern.compile(ON_SERVER)
-        .matcher(pipeline)
-        .results()
-        .flatMap(it -> RESTARTS.matcher(it.group()).results())
+    return commands
+        .flatMap(it -> RESTARTS.matcher(it).results())
         .anyMatch(
             it ->
                 it.group().contains(" -f ")

@@ -1,5 +1,11 @@
 package godmode.detectors.deploy.life;
 
+import java.util.LinkedHashMap;
+import godmode.formats.settings.RawSetting;
+
+import godmode.detectors.deploy.unit.Mount;
+import java.util.stream.Stream;
+
 import godmode.core.assembly.evidence.ObservedValue;
 import godmode.core.facts.catalog.TechnologyLookup;
 import godmode.core.facts.fact.Attributes;
@@ -60,6 +66,21 @@ record LivingUnit(DeployedUnit unit, UnitGroup group, UnitImage image, Technolog
             .map(it -> DockerfileReader.read(it, target, Map.of()));
   }
 
+  /** Whether no other Dockerfile of its module could be the one that builds its image. */
+  boolean isImageKnown() {
+    return unit.image().isBuilt()
+        || image.dockerfile().stream().allMatch(own ->
+            image.files().stream()
+                .filter(it -> it.name().contains("Dockerfile") && !it.name().matches(".*(dev|test|local).*"))
+                .allMatch(it -> it.path().equals(own.file())));
+  }
+
+  /** The named volumes that Docker creates for it, and fills from the image while they are empty. */
+  Stream<Mount> dockerVolumes() {
+    return unit.mounts().stream()
+        .filter(it -> group.platform().equals("compose") && it.nodeFolder().isPresent());
+  }
+
   /** The public image that it runs, or is built from. */
   DeployedUnit.Image baseImage() {
     return dockerfile()
@@ -78,6 +99,24 @@ record LivingUnit(DeployedUnit unit, UnitGroup group, UnitImage image, Technolog
     return unit.orchestration().count().details().stream()
         .filter(it -> it.attribute().equals(Attributes.AUTOSCALED_BY))
         .findFirst();
+  }
+
+  /** Its settings, and the variables of its Dockerfile that they leave in place. */
+  List<RawSetting> variables() {
+    Map<String, RawSetting> byName = new LinkedHashMap<>();
+    unit.settings().stream().filter(it -> !it.isUnseen()).forEach(it -> byName.putIfAbsent(it.key(), it));
+    // A variable that is imported from elsewhere may replace that of the image.
+    dockerfile()
+        .filter(unused -> !hasUnseenVariables())
+        .ifPresent(
+            file ->
+                file.environment()
+                    .forEach((name, value) -> byName.putIfAbsent(name, new RawSetting(name, value.written(), value.place()))));
+    return List.copyOf(byName.values());
+  }
+
+  boolean hasUnseenVariables() {
+    return !unit.variables().isComplete() || unit.settings().stream().anyMatch(RawSetting::isUnseen);
   }
 
   /** A field of its Compose service, or of its container in a pod. */

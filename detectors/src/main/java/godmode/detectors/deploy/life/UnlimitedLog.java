@@ -34,7 +34,7 @@ public final class UnlimitedLog extends LifeQuestion {
             && living.field("logging.options.max-size").isEmpty();
     if (!living.group().platform().equals("compose")
         || !isUnlimited
-        || !isBusy(living)
+        
         || living.group().servers().stream().allMatch(it -> DataMounts.of(it).isEmpty())
         || RepositoryText.of(living.repository()).has(ENGINE_LOG_OPTIONS)) {
       return Stream.empty();
@@ -50,14 +50,5 @@ public final class UnlimitedLog extends LifeQuestion {
                     new Repair.SetKey(at, "logging.driver", "json-file"),
                     new Repair.SetKey(at, "logging.options.max-size", "20m"),
                     new Repair.SetKey(at, "logging.options.max-file", "\"5\""))));
-  }
-
-  /** A log grows with the work of a store, an application or a server, but not of a helper. */
-  private static boolean isBusy(LivingUnit living) {
-    DeployedUnit unit = living.unit();
-    return unit.holdsState()
-        || unit.technology().isPresent()
-        || living.image().isInRepository()
-        || Stream.of("ports", "expose", "depends_on").anyMatch(it -> living.field(it).isPresent());
   }
 }

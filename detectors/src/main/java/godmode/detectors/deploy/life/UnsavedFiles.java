@@ -1,5 +1,7 @@
 package godmode.detectors.deploy.life;
 
+import godmode.detectors.deploy.life.WrittenPaths.Content;
+
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Mishap;
 import godmode.core.facts.fact.Certainty;
@@ -34,7 +36,7 @@ public final class UnsavedFiles extends LifeQuestion {
       return Stream.empty();
     }
     return WrittenPaths.of(living).stream()
-        .filter(it -> it.isDatabase() || Mount.mayHoldData(it.readings().get(0)))
+        .filter(it -> it.content() == Content.DATABASE || Mount.mayHoldData(it.readings().get(0)))
         .flatMap(it -> judge(living, it).stream());
   }
 
@@ -47,7 +49,7 @@ public final class UnsavedFiles extends LifeQuestion {
             .findFirst();
     if (holder.isPresent()) {
       return holder
-          .filter(it -> living.isReplicated() && !written.isDatabase() && isPerInstance(it, living))
+          .filter(it -> living.isReplicated() && written.content() != Content.DATABASE && isPerInstance(it, written, living))
           .map(
               it ->
                   Mishap.Kind.UNSHARED_FILES
@@ -112,12 +114,11 @@ public final class UnsavedFiles extends LifeQuestion {
         : mount.mayHoldFolderOfData();
   }
 
-  private static boolean isPerInstance(Mount mount, LivingUnit living) {
+  private static boolean isPerInstance(Mount mount, WrittenPaths.Written written, LivingUnit living) {
     return (mount.nodeFolder().isPresent()
             && !living.unit().runsOn(Orchestrator.COMPOSE)
             && living.unit().orchestration().placement().mayMove())
-        || (living.unit().technology().isEmpty()
-            && mount.path().matches(".*(upload|media|attachment).*")
+        || (living.unit().technology().isEmpty() && (written.content() == Content.UPLOADS || mount.path().matches(".*(upload|media|attachment).*"))
             && living.unit().declaration().whole().itemsOf("spec.volumeClaimTemplates").stream()
                 .anyMatch(it -> it.text("metadata.name").equals(Optional.of(mount.source()))));
   }

@@ -27,9 +27,16 @@ final class WrittenPaths {
    * @param readings where it may be in the container, the most likely first; relative if the
    *     working directory is unknown
    * @param because a clause that names the setting
-   * @param isDatabase whether it is a database file, which instances cannot share
    */
-  record Written(List<String> readings, String because, boolean isDatabase, SourceLocation at) {}
+  record Written(List<String> readings, String because, Content content, SourceLocation at) {}
+
+  enum Content {
+    /** A database file, which instances cannot share. */
+    DATABASE,
+    /** What users create, and expect from every instance. */
+    UPLOADS,
+    OTHER
+  }
 
   /**
    * Matches the address of an SQLite, H2 or DuckDB file. Group 1 is the scheme, and group 2 the
@@ -52,11 +59,6 @@ final class WrittenPaths {
   private static final Pattern OBJECT_STORE =
       Pattern.compile("(?i).*(S3|BUCKET|MINIO|BLOB|CLOUDINARY|LITESTREAM).*");
 
-  /** Finds the last folder of Django's {@code MEDIA_ROOT}, if that lies in the project. */
-  private static final Pattern MEDIA_ROOT =
-      Pattern.compile(
-          "(?m)^MEDIA_ROOT *= *(?!.*(env|config)).*BASE_DIR.*['\"/](\\w+)/?['\"]\\)* *$");
-
   private static final List<String[]> IMAGES =
       BundledText.rows(WrittenPaths.class, "kept-paths.tsv").toList();
 
@@ -66,22 +68,7 @@ final class WrittenPaths {
 
   private WrittenPaths(LivingUnit living) {
     this.living = living;
-    Map<String, RawSetting> byName = new LinkedHashMap<>();
-    living.unit().settings().stream()
-        .filter(it -> !it.isUnseen())
-        .forEach(it -> byName.putIfAbsent(it.key(), it));
-    // A variable that is imported from elsewhere may replace that of the image.
-    living
-        .dockerfile()
-        .filter(unused -> !hasUnseenVariables())
-        .ifPresent(
-            file ->
-                file.environment()
-                    .forEach(
-                        (name, value) ->
-                            byName.putIfAbsent(
-                                name, new RawSetting(name, value.written(), value.place()))));
-    this.variables = List.copyOf(byName.values());
+    this.variables = living.variables();
     this.workdir =
         living
             .field("working_dir")
@@ -96,14 +83,9 @@ final class WrittenPaths {
             paths.variables.stream().flatMap(it -> paths.ofVariable(it).stream()),
             paths.ofKnownImage(),
             paths.ofDockerfile(),
-            paths.ofDjango())
+            FrameworkPaths.of(living, paths.mayUseObjectStore()))
         .flatMap(it -> it)
         .toList();
-  }
-
-  private boolean hasUnseenVariables() {
-    return !living.unit().variables().isComplete()
-        || living.unit().settings().stream().anyMatch(RawSetting::isUnseen);
   }
 
   private boolean mayUseObjectStore() {
@@ -133,10 +115,10 @@ final class WrittenPaths {
             && (path.contains("/") || !scheme.isEmpty() || !path.endsWith(".db")))) {
       return Optional.of(
           new Written(
-              databaseReadings(scheme, path), because, /* isDatabase= */ true, variable.at()));
+              databaseReadings(scheme, path), because, Content.DATABASE, variable.at()));
     }
     return Optional.of(
-            new Written(List.of(resolved(path)), because, /* isDatabase= */ false, variable.at()))
+            new Written(List.of(resolved(path)), because, Content.OTHER, variable.at()))
         .filter(
             unused ->
                 scheme.isEmpty()
@@ -182,14 +164,14 @@ final class WrittenPaths {
         .filter(
             row ->
                 row[3].equals("-")
-                    || (!hasUnseenVariables()
+                    || (!living.hasUnseenVariables()
                         && settings.stream().noneMatch(it -> it.matches(row[3]))))
         .map(
             row ->
                 new Written(
                     List.of(row[1]),
                     "its image keeps " + row[2] + " there",
-                    /* isDatabase= */ false,
+                    Content.UPLOADS,
                     unit.image().at()));
   }
 
@@ -205,46 +187,7 @@ final class WrittenPaths {
                 new Written(
                     List.of(resolved(it.written())),
                     "its Dockerfile declares it as a VOLUME",
-                    /* isDatabase= */ false,
+                    Content.OTHER,
                     it.place()));
-  }
-
-  /**
-   * Only a file field writes to {@code MEDIA_ROOT}, and only while no other storage is configured.
-   */
-  private Stream<Written> ofDjango() {
-    if (!living.image().dependsOn("django")
-        || living.image().dependsOn("django-storages")
-        || mayUseObjectStore()) {
-      return Stream.empty();
-    }
-    List<SourceFile> files =
-        living.image().files().stream().filter(it -> it.name().endsWith(".py")).toList();
-    List<SourceFile> settings =
-        files.stream()
-            .filter(
-                it -> it.path().contains("settings") && it.text().orElse("").contains("MEDIA_ROOT"))
-            .toList();
-    if (settings.size() != 1
-        || settings.get(0).text().orElse("").matches("(?s).*(DEFAULT_FILE_STORAGE|cloudinary|S3).*")
-        || files.stream()
-            .noneMatch(
-                it ->
-                    it.path().contains("models")
-                        && it.text().orElse("").matches("(?s).*(File|Image)Field\\(.*"))) {
-      return Stream.empty();
-    }
-    String text = settings.get(0).text().orElse("");
-    return MEDIA_ROOT
-        .matcher(text)
-        .results()
-        .limit(1)
-        .map(
-            it ->
-                new Written(
-                    List.of(it.group(2)),
-                    "MEDIA_ROOT points there",
-                    /* isDatabase= */ false,
-                    new LineIndex(text).place(settings.get(0).path(), it.start())));
   }
 }
