@@ -128,7 +128,12 @@ public final class Surprises {
           "When %s, %s %s.".formatted(state, functions, verb(ObservedEffect.REPEATED, isPlural));
       case NO_RECOVERY -> noRecovery(group, functions, isPlural, drill);
       case NO_TIMEOUT ->
-          "While %s, %s %s (%s), although %s while %s is stopped." .formatted( state, functions, verb(ObservedEffect.HANGS, isPlural), first.outcome().verdict().detail(),
+          "While %s, %s %s (%s), although %s while %s is stopped."
+              .formatted(
+                  state,
+                  functions,
+                  verb(ObservedEffect.HANGS, isPlural),
+                  first.outcome().verdict().detail(),
                   isPlural ? "they answer" : "it answers",
                   first.component());
       default ->

@@ -1,8 +1,5 @@
 package godmode.engine.life;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.assembly.evidence.Mishap;
@@ -11,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RedeployTest {
   @TempDir Path folder;
@@ -270,10 +269,18 @@ class RedeployTest {
       deploy.sh ! read -p Sure; docker compose down -v; docker compose up -d ! false
       reset.sh ! docker compose down -v; docker compose up -d ! false
       """)
-  void a_deploy_script_deletes_data_if_it_always_removes_the_volumes(String file, String script, boolean deletes) {
-    String compose = "services: {db: {image: 'postgres:16', volumes: ['db:/var/lib/postgresql/data']}}\nvolumes: {db: {}}";
+  void a_deploy_script_deletes_data_if_it_always_removes_the_volumes(
+      String file, String script, boolean deletes) {
+    String compose =
+        "services: {db: {image: 'postgres:16', volumes: ['db:/var/lib/postgresql/data']}}\nvolumes: {db: {}}";
 
-    assertThat(Days.of(folder, Map.of("compose.yaml", compose, file, script)).lines(Mishap.Kind.DELETED_VOLUMES))
-        .isEqualTo(deletes ? List.of("deploy.sh:1 Each deployment deletes the data of db: deploy.sh runs docker compose down with --volumes") : List.of());
+    assertThat(
+            Days.of(folder, Map.of("compose.yaml", compose, file, script))
+                .lines(Mishap.Kind.DELETED_VOLUMES))
+        .isEqualTo(
+            deletes
+                ? List.of(
+                    "deploy.sh:1 Each deployment deletes the data of db: deploy.sh runs docker compose down with --volumes")
+                : List.of());
   }
 }

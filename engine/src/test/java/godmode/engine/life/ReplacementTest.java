@@ -1,11 +1,10 @@
 package godmode.engine.life;
 
-import java.util.HashMap;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.assembly.evidence.Mishap.Kind;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -194,7 +193,9 @@ final class ReplacementTest {
       COPY seed /app/data ! volumes: ["files:/app/data"] !
       """)
   void a_named_volume_hides_the_files_of_a_new_image(String steps, String fields, String expected) {
-    assertThat(Days.of(folder, Manifests.built("FROM node:22; " + steps, fields)).lines(Kind.HIDDEN_RELEASE))
+    assertThat(
+            Days.of(folder, Manifests.built("FROM node:22; " + steps, fields))
+                .lines(Kind.HIDDEN_RELEASE))
         .isEqualTo(Stream.ofNullable(expected).toList());
   }
 
@@ -213,12 +214,55 @@ final class ReplacementTest {
       config/database.yml ! `  database: storage/production.sqlite3` ! storage/production.sqlite3 ! database.yml
       appsettings.json ! {"ConnectionStrings": {"Shop": "Data Source=shop.db"}} ! shop.db ! ConnectionStrings
       """)
-  void the_settings_of_a_framework_name_paths_that_need_a_volume(String file, String text, String path, String setting) {
+  void the_settings_of_a_framework_name_paths_that_need_a_volume(
+      String file, String text, String path, String setting) {
     Map<String, String> files = new HashMap<>(Manifests.built("FROM debian", "init: true"));
-    files.putAll(Map.of(file, text, "user.rb", "has_one_attached :photo", "Shop.cs", "class Shop { void Use() { o.UseSqlite(c); } }"));
+    files.putAll(
+        Map.of(
+            file,
+            text,
+            "user.rb",
+            "has_one_attached :photo",
+            "Shop.cs",
+            "class Shop { void Use() { o.UseSqlite(c); } }"));
 
     assertThat(Days.of(folder, files).lines(Kind.UNSAVED_FILES))
-        .isEqualTo(Stream.ofNullable(path)
-            .map(it -> "%s:1 What is written to %s in web is lost with the container: %s points there, and no persistent volume is mounted there".formatted(file, it, setting)).toList());
+        .isEqualTo(
+            Stream.ofNullable(path)
+                .map(
+                    it ->
+                        "%s:1 What is written to %s in web is lost with the container: %s points there, and no persistent volume is mounted there"
+                            .formatted(file, it, setting))
+                .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      image: traefik:v3, command: [--certificatesresolvers.le.acme.storage=/acme/a.json] | /acme/a.json
+      image: traefik:v3, command: [--certificatesresolvers.le.acme.storage=/acme/a.json], volumes: ["./acme:/acme"] |
+      image: caddy:2, ports: ["443:443"], volumes: ["./Caddyfile:/etc/caddy/Caddyfile"] | /data
+      image: caddy:2, ports: ["443:443"], volumes: ["./Caddyfile:/etc/caddy/Caddyfile", "./tls:/data"] |
+      image: caddy:2, ports: ["80:80"], volumes: ["./Caddyfile:/etc/caddy/Caddyfile"] |
+      """)
+  void a_proxy_must_keep_its_certificates(String fields, String path) {
+    Map<String, String> files =
+        Map.of(
+            "compose.yaml",
+            "services: {edge: {" + fields + "}}",
+            "Caddyfile",
+            "shop.example.com\nfile_server\n");
+
+    assertThat(Days.of(folder, files).lines(Kind.UNSAVED_CERTIFICATES))
+        .isEqualTo(
+            Stream.ofNullable(path)
+                .map(
+                    it ->
+                        "compose.yaml:1 A few deploys in a week may leave edge without a TLS certificate: "
+                            + it
+                            + " is on no volume, so each new container requests one, and Let's Encrypt limits that")
+                .toList());
   }
 }

@@ -164,8 +164,11 @@ final class StartTest {
       FROM node:22-alpine ! healthcheck: {test: curl localhost || wget localhost} !
       FROM node:22-slim; HEALTHCHECK CMD curl localhost ! healthcheck: {disable: true} !
       """)
-  void a_health_check_needs_its_program_and_its_port(String dockerfile, String fields, String expected) {
-    assertThat(Days.of(folder, Manifests.built(dockerfile, fields)).lines(Kind.FAILING_CHECK, Kind.USELESS_CHECK))
+  void a_health_check_needs_its_program_and_its_port(
+      String dockerfile, String fields, String expected) {
+    assertThat(
+            Days.of(folder, Manifests.built(dockerfile, fields))
+                .lines(Kind.FAILING_CHECK, Kind.USELESS_CHECK))
         .isEqualTo(Stream.ofNullable(expected).toList());
   }
 
@@ -179,7 +182,8 @@ final class StartTest {
         """;
 
     assertThat(Days.of(folder, Map.of("compose.yaml", compose)).lines(Kind.FAILING_CHECK))
-        .containsExactly("compose.yaml:2 The health check of login can never pass, so web never starts: it calls curl, which keycloak/keycloak:26.0 does not have");
+        .containsExactly(
+            "compose.yaml:2 The health check of login can never pass, so web never starts: it calls curl, which keycloak/keycloak:26.0 does not have");
   }
 
   @ParameterizedTest
@@ -194,8 +198,11 @@ final class StartTest {
       FROM node:22; USER node ! ./files:/app/uploads !
       FROM node:22; USER root ! files:/app/uploads !
       """)
-  void a_new_volume_belongs_to_root_unless_the_image_has_its_folder(String dockerfile, String mount, String expected) {
-    assertThat(Days.of(folder, Manifests.built(dockerfile, "volumes: ['" + mount + "']")).lines(Kind.UNWRITABLE_VOLUME))
+  void a_new_volume_belongs_to_root_unless_the_image_has_its_folder(
+      String dockerfile, String mount, String expected) {
+    assertThat(
+            Days.of(folder, Manifests.built(dockerfile, "volumes: ['" + mount + "']"))
+                .lines(Kind.UNWRITABLE_VOLUME))
         .isEqualTo(Stream.ofNullable(expected).toList());
   }
 
@@ -220,11 +227,31 @@ final class StartTest {
         Manifests.deployment(1, "args: [serve]")
             .replace("apps/v1", "argoproj.io/v1alpha1")
             .replace("Deployment", "Rollout")
-            .replace("replicas: 1", "replicas: 1\n  strategy: {canary: {steps: [{setWeight: 10}]}}");
+            .replace(
+                "replicas: 1", "replicas: 1\n  strategy: {canary: {steps: [{setWeight: 10}]}}");
     Days days = Days.of(folder, Map.of("web.yaml", rollout));
 
     assertThat(days.lines(Kind.EARLY_TRAFFIC, Kind.DEPLOY_GAP))
-        .containsExactly("web.yaml:12 Each rollout sends requests to pods of web that are still starting: there is no readiness probe");
-    assertThat(days.system().risks()).noneMatch(it -> it.fix().action().contains("update strategy"));
+        .containsExactly(
+            "web.yaml:12 Each rollout sends requests to pods of web that are still starting: there is no readiness probe");
+    assertThat(days.system().risks())
+        .noneMatch(it -> it.fix().action().contains("update strategy"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      npx prisma migrate reset --force && exec serve | compose.yaml:2 Each start of web empties the database: the command runs prisma migrate reset
+      npx prisma migrate deploy && exec serve |
+      if test -e new; then npx prisma migrate reset --force; fi; exec serve |
+      npx prisma migrate reset --force |
+      """)
+  void a_reset_before_the_server_empties_the_database(String script, String expected) {
+    Days days =
+        Days.of(folder, Manifests.built("FROM node:22", "command: [sh, -c, '" + script + "']"));
+
+    assertThat(days.lines(Kind.WIPING_START)).isEqualTo(Stream.ofNullable(expected).toList());
   }
 }

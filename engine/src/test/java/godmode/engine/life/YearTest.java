@@ -1,17 +1,16 @@
 package godmode.engine.life;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.Stream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.assembly.evidence.Mishap.Kind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class YearTest {
   @TempDir Path folder;
@@ -144,7 +143,8 @@ class YearTest {
           certbot: {image: certbot/certbot, volumes: ["./tls:/etc/letsencrypt"], command: "%s"}
         """
             .formatted(fields, command);
-    Map<String, String> files = Map.of("compose.yaml", compose, "first.sh", "docker compose exec edge nginx -s reload");
+    Map<String, String> files =
+        Map.of("compose.yaml", compose, "first.sh", "docker compose exec edge nginx -s reload");
 
     assertThat(Days.of(folder, files).lines(Kind.UNRENEWED_CERTIFICATE, Kind.UNLOADED_CERTIFICATE))
         .isEqualTo(Stream.ofNullable(expected).toList());

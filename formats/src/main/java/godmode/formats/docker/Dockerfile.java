@@ -23,7 +23,8 @@ import java.util.Optional;
  *     names, also in the stages from which it copies; they may have wildcards and unknown variables
  * @param steps the arguments of {@code RUN} and {@code WORKDIR} in the same stages, with the values
  *     of known variables
- * @param ownSteps those steps whose results are in the image, without the stages from which it copies
+ * @param ownSteps those steps whose results are in the image, without the stages from which it
+ *     copies
  * @param destinations the paths in the image that {@code COPY} and {@code ADD} write to
  * @param healthCheck the arguments of {@code HEALTHCHECK}, as written
  * @param entrypoint the arguments of {@code ENTRYPOINT}, as written
@@ -40,7 +41,10 @@ public record Dockerfile(
     Map<String, ConfigNode> environment,
     List<ConfigNode> archives,
     List<String> copied,
-    List<String> steps, List<String> ownSteps, List<ConfigNode> destinations, Optional<ConfigNode> healthCheck,
+    List<String> steps,
+    List<String> ownSteps,
+    List<ConfigNode> destinations,
+    Optional<ConfigNode> healthCheck,
     Optional<ConfigNode> entrypoint,
     Optional<ConfigNode> command,
     Optional<ConfigNode> user,
@@ -52,7 +56,9 @@ public record Dockerfile(
     environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
     archives = List.copyOf(archives);
     copied = List.copyOf(copied);
-    steps = List.copyOf(steps); ownSteps = List.copyOf(ownSteps); destinations = List.copyOf(destinations);
+    steps = List.copyOf(steps);
+    ownSteps = List.copyOf(ownSteps);
+    destinations = List.copyOf(destinations);
     volumes = List.copyOf(volumes);
     problems = List.copyOf(problems);
   }

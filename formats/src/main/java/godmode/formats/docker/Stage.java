@@ -95,7 +95,10 @@ final class Stage {
     command = parent.command;
     user = parent.user;
     workdir = parent.workdir;
-    volumes.addAll(parent.volumes); ownSteps.addAll(parent.ownSteps); destinations.addAll(parent.destinations); healthCheck = parent.healthCheck;
+    volumes.addAll(parent.volumes);
+    ownSteps.addAll(parent.ownSteps);
+    destinations.addAll(parent.destinations);
+    healthCheck = parent.healthCheck;
   }
 
   void read(Instruction instruction) {
@@ -122,7 +125,7 @@ final class Stage {
           ShellWords.ofCommand(instruction.arguments().replaceAll("[\\[\\],]", " "))
               .forEach(path -> volumes.add(value(instruction.place(), path)));
       case "HEALTHCHECK" -> healthCheck = Optional.of(written(instruction));
- case "USER" -> user = Optional.of(written(instruction));
+      case "USER" -> user = Optional.of(written(instruction));
       case "ENTRYPOINT" -> {
         entrypoint = Optional.of(written(instruction));
         // A new entrypoint resets the command of the base stage, but not one of this stage.
@@ -191,8 +194,13 @@ final class Stage {
     origin.ifPresent(
         stageOrImage -> origins.add(value(instruction.place(), stageOrImage).written()));
     // The last path is the destination.
-    paths.stream().skip(Math.max(1, paths.size() - 1))
-        .map(path -> path.startsWith("/") || path.startsWith("$") ? path : workdir.orElse("") + "/" + path)
+    paths.stream()
+        .skip(Math.max(1, paths.size() - 1))
+        .map(
+            path ->
+                path.startsWith("/") || path.startsWith("$")
+                    ? path
+                    : workdir.orElse("") + "/" + path)
         .forEach(path -> destinations.add(value(instruction.place(), path)));
     for (String path : paths.subList(0, Math.max(0, paths.size() - 1))) {
       ConfigNode source = value(instruction.place(), path);
@@ -207,7 +215,9 @@ final class Stage {
   }
 
   private void readStep(Instruction instruction) {
-    String step = value(instruction.place(), instruction.arguments()).written(); steps.add(step); ownSteps.add(step);
+    String step = value(instruction.place(), instruction.arguments()).written();
+    steps.add(step);
+    ownSteps.add(step);
     for (String word : words(instruction)) {
       List<String> mount = List.of(word.replaceFirst("^--mount=", "").split(",", -1));
       // RUN --mount=type=bind reads files like COPY, and bind is the default type.

@@ -1,8 +1,8 @@
 package godmode.formats.settings;
 
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.Optional;
 
 /**
  * The reference to an image whose tag names no version of its program, so that any pull can bring
@@ -11,7 +11,9 @@ import java.util.Optional;
  * @param name without the prefixes that Docker Hub implies
  */
 public record FloatingTag(String name, String tag) {
-  /** Matches a reference without a tag, or with one such as {@code latest} or {@code alpine3.20}. */
+  /**
+   * Matches a reference without a tag, or with one such as {@code latest} or {@code alpine3.20}.
+   */
   private static final Pattern REFERENCE =
       Pattern.compile(
           "(?:docker\\.io/)?(?:library/)?((?:[\\w.-]+:\\d+/)?[\\w./-]+)"

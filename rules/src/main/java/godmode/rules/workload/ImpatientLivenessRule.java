@@ -1,17 +1,16 @@
 package godmode.rules.workload;
 
-import godmode.core.assembly.evidence.Mishap;
-import godmode.core.analysis.life.Life;
-
 import static godmode.core.judgment.review.RuleOutcome.holds;
 import static godmode.core.judgment.review.RuleOutcome.notApplicable;
 import static godmode.core.judgment.review.RuleOutcome.violated;
 
 import com.google.auto.service.AutoService;
 import godmode.core.analysis.failure.FailureModel;
+import godmode.core.analysis.life.Life;
 import godmode.core.analysis.life.SlowRecovery;
 import godmode.core.assembly.design.Cluster;
 import godmode.core.assembly.design.Design;
+import godmode.core.assembly.evidence.Mishap;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.judgment.review.ChecklistItem;
 import godmode.core.judgment.review.ConsultedFacts;
@@ -57,7 +56,10 @@ public final class ImpatientLivenessRule implements Rule.OfCluster {
     // The proposed probe allows five times the usual duration, as recovery grows with the data.
     long allowedSeconds = 5 * recovery.duration().toSeconds();
     return violated(
-            Life.of(design).has(Mishap.Kind.KILLED_RECOVERY, cluster.id()) && !design.environment().isForDevelopment() ? Severity.WARNING : Severity.INFO,
+            Life.of(design).has(Mishap.Kind.KILLED_RECOVERY, cluster.id())
+                    && !design.environment().isForDevelopment()
+                ? Severity.WARNING
+                : Severity.INFO,
             "%s is restarted while it recovers: the liveness probe gives up after %d s",
             cluster.id(),
             deadline.toSeconds())

@@ -1,11 +1,10 @@
 package godmode.templates.failures;
 
-import godmode.core.judgment.risk.FirstRisks;
-
 import godmode.core.judgment.report.ReportRequest;
 import godmode.core.judgment.report.ReviewSection;
 import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.Review;
+import godmode.core.judgment.risk.FirstRisks;
 import godmode.core.judgment.risk.Risk;
 import godmode.templates.ValueFormat;
 import java.util.List;

@@ -161,7 +161,11 @@ public final class ServiceAnalysis {
     // Any fault beyond the crash of one container hits that host.
     if (platform.is(Orchestrator.COMPOSE) && fault != Fault.MEMBER) {
       return stops(
-          Cause.SHARED_PLACEMENT, facts.states(Attributes.ON_ONLY_HOST) ? "the playbooks put everything on one host" : "Compose runs everything on one host", platform.given(replicas));
+          Cause.SHARED_PLACEMENT,
+          facts.states(Attributes.ON_ONLY_HOST)
+              ? "the playbooks put everything on one host"
+              : "Compose runs everything on one host",
+          platform.given(replicas));
     }
     if (fault == Fault.ZONE && zones.is(1)) {
       return stops(Cause.SHARED_PLACEMENT, "it runs in one zone", zones);

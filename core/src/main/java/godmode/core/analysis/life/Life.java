@@ -32,11 +32,7 @@ public record Life(List<Mishap> mishaps) {
             .map(DetectedWiring::wiring)
             .filter(Mishap.class::isInstance)
             .map(Mishap.class::cast)
-            // A deployment for development does not run for a year.
-            .filter(
-                it ->
-                    it.kind().moment() != Mishap.Moment.YEAR
-                        || !design.environment().isForDevelopment())
+            .filter(it -> !design.environment().isForDevelopment() || !needsProduction(it.kind()))
             .filter(
                 it ->
                     design.service(it.owner()).isPresent()
@@ -54,6 +50,13 @@ public record Life(List<Mishap> mishaps) {
             .map(alike -> Collections.max(alike, Comparator.comparing(Mishap::voice)))
             .sorted(Comparator.comparing(Mishap::kind).thenComparing(Mishap::owner))
             .toList());
+  }
+
+  /** A deployment for development does not run for a year, and is often meant to start empty. */
+  private static boolean needsProduction(Mishap.Kind kind) {
+    return kind.moment() == Mishap.Moment.YEAR
+        || kind == Mishap.Kind.WIPING_START
+        || kind == Mishap.Kind.MISSED_BOOT;
   }
 
   /** A Service alone proves no requests, because many exist only for metrics. */

@@ -38,7 +38,8 @@ public record SlowRecovery(String work, Duration duration) {
     return store.technology().map(it -> BY_PRODUCT.get(it.id()));
   }
 
-  /** A log replay often ends within a minute, unlike a transfer of all data. */ private boolean oftenEndsWithin(Duration deadline) {
+  /** A log replay often ends within a minute, unlike a transfer of all data. */
+  private boolean oftenEndsWithin(Duration deadline) {
     return deadline.compareTo(duration.equals(LOG_REPLAY) ? SHORT_REPLAY : duration) >= 0;
   }
 

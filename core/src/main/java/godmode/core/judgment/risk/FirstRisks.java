@@ -1,9 +1,9 @@
 package godmode.core.judgment.risk;
 
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.function.Predicate;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Keeps what nearly every deployment has from pushing a specific risk off the first screen. */
 public final class FirstRisks {

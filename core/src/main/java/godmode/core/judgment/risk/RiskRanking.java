@@ -60,7 +60,11 @@ final class RiskRanking {
 
   /** One entry for each cause among the selected rows of the table. */
   List<Risk> entries(Predicate<Risk> isSelected, SharedRisks wording) {
-    return FirstRisks.promoted(Grouping.by(table.stream().filter(isSelected), this::entry) .map(it -> wording.join(it, isOutageOfService(it.get(0)))) .toList(), it -> it.isEstablished() && !isMinor(it));
+    return FirstRisks.promoted(
+        Grouping.by(table.stream().filter(isSelected), this::entry)
+            .map(it -> wording.join(it, isOutageOfService(it.get(0))))
+            .toList(),
+        it -> it.isEstablished() && !isMinor(it));
   }
 
   /** Lost data means less in a cache or a tool, whereas all services stop alike. */

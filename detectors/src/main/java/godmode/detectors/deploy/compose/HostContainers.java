@@ -169,13 +169,21 @@ public record HostContainers(AnsibleRun run, List<HostProject> copies) {
    * Compose takes the whole deployment for one host. With several, each is a machine of its own.
    */
   Orchestration onHosts(Container container, Orchestration onOne) {
-    if (onOne.orchestrator() != Orchestrator.COMPOSE) { return onOne; }
- List<ObservedValue<?>> facts = new ArrayList<>(onOne.otherFacts());
- if (run.isOneHost()) {
-   facts.add(ObservedValue.stated(Attributes.ON_ONLY_HOST, true, container.at()));
-   return new Orchestration(Orchestrator.COMPOSE, onOne.count(), onOne.placement(), onOne.update(), onOne.probes(), facts);
- }
- List<Host> hosts = hostsOf(container.name(), container.at());
+    if (onOne.orchestrator() != Orchestrator.COMPOSE) {
+      return onOne;
+    }
+    List<ObservedValue<?>> facts = new ArrayList<>(onOne.otherFacts());
+    if (run.isOneHost()) {
+      facts.add(ObservedValue.stated(Attributes.ON_ONLY_HOST, true, container.at()));
+      return new Orchestration(
+          Orchestrator.COMPOSE,
+          onOne.count(),
+          onOne.placement(),
+          onOne.update(),
+          onOne.probes(),
+          facts);
+    }
+    List<Host> hosts = hostsOf(container.name(), container.at());
     onOne
         .count()
         .fixed()

@@ -1,7 +1,5 @@
 package godmode.detectors.deploy.kubernetes;
 
-import java.util.stream.Stream;
-
 import godmode.core.assembly.evidence.ObservedValue;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.SourceLocation;
@@ -12,6 +10,7 @@ import godmode.formats.kubernetes.PodSpecs;
 import godmode.formats.yaml.ConfigNode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts the update strategy and the grace period of a workload. */
 final class PodUpdates {
@@ -21,15 +20,16 @@ final class PodUpdates {
   private PodUpdates() {}
 
   /**
-   * The update policy of a workload. Controllers other than Deployments and Rollouts delete a pod first, unless
-   * a DaemonSet has a maxSurge.
+   * The update policy of a workload. Controllers other than Deployments and Rollouts delete a pod
+   * first, unless a DaemonSet has a maxSurge.
    *
    * @param pods how many pods the update finds; empty if that is unknown
    */
   static UpdatePolicy of(Workload workload, Optional<Integer> pods) {
     KubernetesObject object = workload.object();
     return new UpdatePolicy(
-        rolls(object) || isRollout(object) ? Optional.of(order(object))
+        rolls(object) || isRollout(object)
+            ? Optional.of(order(object))
             : Optional.of(
                     ObservedValue.byDefault(
                         Attributes.UPDATE_ORDER, UpdateOrder.STOP_FIRST, object.at()))
@@ -96,8 +96,7 @@ final class PodUpdates {
         strategy
             .flatMap(it -> it.at("type"))
             .filter(type -> isDeployment && type.written().equals("Recreate"));
-    Optional<ConfigNode> limits =
-        strategy.flatMap(PodUpdates::limits);
+    Optional<ConfigNode> limits = strategy.flatMap(PodUpdates::limits);
     Optional<ConfigNode> decidingField =
         recreate.or(() -> limits.flatMap(it -> it.at("maxUnavailable")));
     if (decidingField

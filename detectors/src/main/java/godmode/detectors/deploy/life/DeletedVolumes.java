@@ -1,13 +1,9 @@
 package godmode.detectors.deploy.life;
 
-import java.util.regex.MatchResult;
-import godmode.formats.shell.ScriptOutline;
-import godmode.core.facts.fact.SourceLocation;
-import godmode.core.assembly.evidence.SourceFile;
-import java.util.stream.Collectors;
-
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Mishap;
+import godmode.core.assembly.evidence.SourceFile;
+import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.Orchestrator;
 import godmode.detectors.Detector;
 import godmode.detectors.deploy.lifecycle.RepositoryText;
@@ -15,22 +11,25 @@ import godmode.detectors.deploy.unit.DataMounts;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.Mount;
 import godmode.formats.RepositoryPath;
+import godmode.formats.shell.ScriptOutline;
 import godmode.formats.shell.Shell;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Does a deploy remove the volumes of a Compose project before it starts the project again? */
 @AutoService(Detector.class)
 public final class DeletedVolumes extends LifeQuestion {
-  static final String REMOVES =
-      "compose( -\\S+( [^-\\s]\\S*)?)* down( -\\S+)* (-v|--volumes)\\b";
+  static final String REMOVES = "compose( -\\S+( [^-\\s]\\S*)?)* down( -\\S+)* (-v|--volumes)\\b";
 
   /** Finds such a command in the step that opens an SSH session, with no condition in between. */
   private static final String ON_SERVER =
       "(?s)\\bssh\\b(?:(?!\\n *(?:- |#[^\\n]* down )|\\b(?:if|case|runs-on)\\b).){0,1500}+";
 
   private static final Pattern DEPLOY_SCRIPT =
-      Pattern.compile("(?i)(?!.*(test|e2e|dev|local|demo|reset|clean|fresh|init|first))(.*/)?[\\w.-]*(deploy|update|upgrade|release)[\\w.-]*\\.sh");
+      Pattern.compile(
+          "(?i)(?!.*(test|e2e|dev|local|demo|reset|clean|fresh|init|first))(.*/)?[\\w.-]*(deploy|update|upgrade|release)[\\w.-]*\\.sh");
 
   private static final Pattern RESTARTS = Pattern.compile("(?s)" + REMOVES + ".*\\bup\\b");
 

@@ -30,7 +30,7 @@ public final class EarlyTraffic extends LifeQuestion {
                 .filter(it -> it.value() == UpdateOrder.OVERLAP)
                 .isPresent();
     return unit.orchestration().probes().holdsBackTraffic().stream()
-        .filter(it -> !it.value() && hasSubstitute  && !unit.holdsState())
+        .filter(it -> !it.value() && hasSubstitute && !unit.holdsState())
         .map(
             it ->
                 Mishap.Kind.EARLY_TRAFFIC.of(living.name(), it.at()).repairedBy(portProbe(living)));

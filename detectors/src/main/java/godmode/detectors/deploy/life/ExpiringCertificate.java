@@ -1,17 +1,17 @@
 package godmode.detectors.deploy.life;
 
+import com.google.auto.service.AutoService;
+import godmode.core.assembly.evidence.Mishap;
+import godmode.core.assembly.evidence.SourceFile;
+import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.fact.Ground;
+import godmode.detectors.Detector;
+import godmode.detectors.deploy.lifecycle.RepositoryText;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import java.util.List;
-import godmode.core.assembly.evidence.Mishap;
-import godmode.core.facts.fact.Ground;
-import godmode.core.assembly.evidence.SourceFile;
-import godmode.detectors.Detector;
 import java.util.Optional;
-import java.util.stream.Stream;
-import godmode.detectors.deploy.lifecycle.RepositoryText;
 import java.util.regex.Pattern;
-import godmode.core.facts.fact.Certainty;
-import com.google.auto.service.AutoService;
+import java.util.stream.Stream;
 
 /** Is a certificate from Certbot renewed, and does the server then read the new one? */
 @AutoService(Detector.class)
@@ -33,11 +33,15 @@ public final class ExpiringCertificate extends LifeQuestion {
 
   @Override
   Stream<Mishap> ask(LivingUnit living) {
-    if (!living.group().platform().equals("compose") || !living.baseImage().repository().matches(SERVERS)) {
+    if (!living.group().platform().equals("compose")
+        || !living.baseImage().repository().matches(SERVERS)) {
       return Stream.empty();
     }
     return living.group().units().stream()
-        .filter(it -> it.image().repository().startsWith("certbot/") && sharesCertificates(it, living.unit()))
+        .filter(
+            it ->
+                it.image().repository().startsWith("certbot/")
+                    && sharesCertificates(it, living.unit()))
         .limit(1)
         .flatMap(certbot -> judge(living, certbot).stream());
   }
@@ -45,7 +49,10 @@ public final class ExpiringCertificate extends LifeQuestion {
   private static boolean sharesCertificates(DeployedUnit certbot, DeployedUnit server) {
     return certbot.mounts().stream()
         .filter(it -> it.path().equals("/etc/letsencrypt") && !it.source().isEmpty())
-        .anyMatch(own -> server.mounts().stream().anyMatch(it -> it.source().startsWith(own.source().replaceFirst("/$", ""))));
+        .anyMatch(
+            own ->
+                server.mounts().stream()
+                    .anyMatch(it -> it.source().startsWith(own.source().replaceFirst("/$", ""))));
   }
 
   private static Optional<Mishap> judge(LivingUnit server, DeployedUnit certbot) {
@@ -56,7 +63,13 @@ public final class ExpiringCertificate extends LifeQuestion {
         Certainty.of(Ground.DEFAULT)
             .guessedUnless(
                 server.repository().files().ending("md").stream()
-                    .noneMatch(it -> it.text().filter(Pattern.compile("\\* \\*.*(certbot|renew|reload)").asPredicate()).isPresent()));
+                    .noneMatch(
+                        it ->
+                            it.text()
+                                .filter(
+                                    Pattern.compile("\\* \\*.*(certbot|renew|reload)")
+                                        .asPredicate())
+                                .isPresent()));
     if (renewals.isEmpty()) {
       return Optional.of(
           Mishap.Kind.UNRENEWED_CERTIFICATE
@@ -65,9 +78,12 @@ public final class ExpiringCertificate extends LifeQuestion {
     }
     // The reload in a script that requests the first certificate runs only once.
     boolean isReloaded =
-        text.with(RELOADS).stream().anyMatch(it -> renewals.contains(it) || it.path().matches("(?i).*(cron|renew|reload).*"))
+        text.with(RELOADS).stream()
+                .anyMatch(
+                    it -> renewals.contains(it) || it.path().matches("(?i).*(cron|renew|reload).*"))
             || text.has("\\* \\*.*(reload|restart)|(?s:\\bsleep \\S+[hd]\\b.{0,200}reload)")
-            || new StartChain(server).calls().stream().anyMatch(it -> it.words().contains("reload"));
+            || new StartChain(server)
+                .calls().stream().anyMatch(it -> it.words().contains("reload"));
     return Optional.of(
             Mishap.Kind.UNLOADED_CERTIFICATE
                 .of(server.name(), server.unit().at(), certbot.name())

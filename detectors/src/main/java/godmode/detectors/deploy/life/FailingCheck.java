@@ -1,24 +1,24 @@
 package godmode.detectors.deploy.life;
 
-import godmode.detectors.deploy.unit.Probes;
-import godmode.detectors.deploy.unit.DeployedUnit;
-import java.util.List;
-import godmode.detectors.deploy.unit.Mount;
+import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Mishap;
+import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.fact.Ground;
 import godmode.core.facts.fact.SourceLocation;
-import java.util.stream.Collectors;
-import godmode.detectors.Detector;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import godmode.core.facts.fact.Certainty;
-import java.util.function.Predicate;
-import godmode.formats.docker.Dockerfile;
-import com.google.auto.service.AutoService;
-import godmode.core.facts.vocabulary.Orchestrator;
-import godmode.formats.yaml.ConfigNode;
 import godmode.core.facts.vocabulary.BundledText;
+import godmode.core.facts.vocabulary.Orchestrator;
+import godmode.detectors.Detector;
+import godmode.detectors.deploy.unit.DeployedUnit;
+import godmode.detectors.deploy.unit.Mount;
+import godmode.detectors.deploy.unit.Probes;
+import godmode.formats.docker.Dockerfile;
+import godmode.formats.yaml.ConfigNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Does a health check need a program or a port that its container lacks? */
 @AutoService(Detector.class)
@@ -60,8 +60,10 @@ public final class FailingCheck extends LifeQuestion {
     return checks(living)
         .flatMap(
             check ->
-                missingProgram(check, living).or(() -> closedPort(check, living))
-                    .map(defect -> mishap(living, check, defect)).stream())
+                missingProgram(check, living)
+                    .or(() -> closedPort(check, living))
+                    .map(defect -> mishap(living, check, defect))
+                    .stream())
         .limit(1);
   }
 
@@ -82,7 +84,8 @@ public final class FailingCheck extends LifeQuestion {
             other ->
                 other.declaration().container().entriesAt("depends_on").stream()
                     .filter(it -> it.key().equals(living.name()))
-                    .anyMatch(it -> it.value().text("condition").equals(Optional.of("service_healthy"))))
+                    .anyMatch(
+                        it -> it.value().text("condition").equals(Optional.of("service_healthy"))))
         .findFirst()
         .map(it -> it.name() + " never starts");
   }
@@ -96,7 +99,8 @@ public final class FailingCheck extends LifeQuestion {
     // Kubernetes and ECS ignore the check of an image.
     Stream<Check> ofImage =
         living.dockerfile().flatMap(Dockerfile::healthCheck).stream()
-            .filter(unused -> living.unit().image().isBuilt() && living.field("healthcheck").isEmpty())
+            .filter(
+                unused -> living.unit().image().isBuilt() && living.field("healthcheck").isEmpty())
             .map(it -> check(List.of(it), it.place()));
     return Stream.concat(declared, ofImage).filter(it -> REQUEST.matcher(it.command()).matches());
   }
@@ -110,33 +114,40 @@ public final class FailingCheck extends LifeQuestion {
     String program = REQUEST.matcher(check.command()).replaceFirst("$1");
     DeployedUnit.Image base = living.baseImage();
     String image =
-        base.reference().substring(base.reference().indexOf(base.repository())).replaceFirst("^library/", "");
+        base.reference()
+            .substring(base.reference().indexOf(base.repository()))
+            .replaceFirst("^library/", "");
     Predicate<String> mayInstall = Pattern.compile(program + "|" + UNSEEN_PACKAGES).asPredicate();
     Optional<Dockerfile> dockerfile = living.dockerfile();
     boolean mayHaveIt =
         dockerfile.stream().flatMap(it -> it.ownSteps().stream()).anyMatch(mayInstall)
             || Stream.concat(
-                    dockerfile.stream().flatMap(it -> it.destinations().stream()).map(ConfigNode::written),
+                    dockerfile.stream()
+                        .flatMap(it -> it.destinations().stream())
+                        .map(ConfigNode::written),
                     living.unit().mounts().stream().map(Mount::path))
                 .anyMatch(it -> it.contains(program) || it.matches("/(usr/?)?(local/?)?(bin/?)?"))
-            || new StartChain(living).calls().stream()
-                .anyMatch(it -> it.words().get(0).matches("apk|apt(-get)?"));
+            || new StartChain(living)
+                .calls().stream().anyMatch(it -> it.words().get(0).matches("apk|apt(-get)?"));
     return LACKS.stream()
-        .filter(it -> !mayHaveIt && it.image().matcher(image).matches() && program.matches(it.programs()))
+        .filter(
+            it ->
+                !mayHaveIt && it.image().matcher(image).matches() && program.matches(it.programs()))
         .findFirst()
         .map(
             it ->
                 new Defect(
                     "it calls " + program + ", which " + image + " does not have",
                     "Install " + program + " in the image, or check with a program that it has.",
-                    Certainty.of(Ground.DEFAULT).guessedUnless( living.isImageKnown())));
+                    Certainty.of(Ground.DEFAULT).guessedUnless(living.isImageKnown())));
   }
 
   private static Optional<Defect> closedPort(Check check, LivingUnit living) {
     List<String> asked = ports(LOCAL_PORT, check.command());
     List<String> calls =
         new StartChain(living).calls().stream().map(it -> String.join(" ", it.words())).toList();
-    List<String> served = calls.isEmpty() ? List.of() : ports(SERVED_PORT, calls.get(calls.size() - 1));
+    List<String> served =
+        calls.isEmpty() ? List.of() : ports(SERVED_PORT, calls.get(calls.size() - 1));
     if (asked.size() != 1 || served.size() != 1 || !living.unit().sidecars().isEmpty()) {
       return Optional.empty();
     }

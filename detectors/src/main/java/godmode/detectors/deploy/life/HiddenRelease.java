@@ -1,14 +1,14 @@
 package godmode.detectors.deploy.life;
 
-import godmode.detectors.deploy.lifecycle.RepositoryText;
-import java.util.regex.Pattern;
-import godmode.core.facts.fact.Certainty;
 import com.google.auto.service.AutoService;
-import godmode.detectors.deploy.unit.Mount;
-import godmode.detectors.Detector;
 import godmode.core.assembly.evidence.Mishap;
-import java.util.stream.Stream;
+import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.fact.Ground;
+import godmode.detectors.Detector;
+import godmode.detectors.deploy.lifecycle.RepositoryText;
+import godmode.detectors.deploy.unit.Mount;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Does a volume hide the files that a new image brings? */
 @AutoService(Detector.class)
@@ -20,7 +20,8 @@ public final class HiddenRelease extends LifeQuestion {
 
   /** Matches a command that can bring a volume up to date. */
   private static final Pattern REFRESHES =
-      Pattern.compile("(?s)(cp|rsync|tar|git)\\b.*|.*\\b(collectstatic|build|install|ci|assets:precompile)\\b.*");
+      Pattern.compile(
+          "(?s)(cp|rsync|tar|git)\\b.*|.*\\b(collectstatic|build|install|ci|assets:precompile)\\b.*");
 
   @Override
   public String id() {
@@ -45,13 +46,16 @@ public final class HiddenRelease extends LifeQuestion {
             volume ->
                 living.dockerfile().stream()
                     .flatMap(it -> it.destinations().stream())
-                    .filter(it -> hides(volume.path(), it.written()) && !isRefreshed(volume, living))
+                    .filter(
+                        it -> hides(volume.path(), it.written()) && !isRefreshed(volume, living))
                     .map(
                         copy ->
                             Mishap.Kind.HIDDEN_RELEASE
                                 .of(living.name(), volume.at(), volume.path(), volume.source())
                                 .citing(copy.place())
-                                .known(Certainty.of(Ground.DEFAULT).guessedUnless(living.isImageKnown()))))
+                                .known(
+                                    Certainty.of(Ground.DEFAULT)
+                                        .guessedUnless(living.isImageKnown()))))
         .limit(1);
   }
 
@@ -63,12 +67,15 @@ public final class HiddenRelease extends LifeQuestion {
 
   private static boolean isRefreshed(Mount volume, LivingUnit living) {
     RepositoryText text = RepositoryText.of(living.repository());
-    return new StartChain(living).calls().stream()
-            .anyMatch(it -> REFRESHES.matcher(String.join(" ", it.words())).matches())
+    return new StartChain(living)
+            .calls().stream()
+                .anyMatch(it -> REFRESHES.matcher(String.join(" ", it.words())).matches())
         || text.has("volume rm|(exec|run)\\b.*(collectstatic|\\bcp |rsync )")
         || text.with(DeletedVolumes.REMOVES).stream().anyMatch(DeletedVolumes::mayDeploy)
         || living.group().units().stream()
-            .filter(it -> it.mounts().stream().anyMatch(other -> other.source().equals(volume.source())))
+            .filter(
+                it ->
+                    it.mounts().stream().anyMatch(other -> other.source().equals(volume.source())))
             .anyMatch(it -> it.command().tokens().stream().anyMatch(REFRESHES.asMatchPredicate()));
   }
 }

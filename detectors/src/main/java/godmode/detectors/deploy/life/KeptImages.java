@@ -1,11 +1,11 @@
 package godmode.detectors.deploy.life;
 
-import java.util.stream.Stream;
-import godmode.detectors.deploy.lifecycle.RepositoryText;
 import com.google.auto.service.AutoService;
-import godmode.detectors.deploy.unit.DataMounts;
-import godmode.detectors.Detector;
 import godmode.core.assembly.evidence.Mishap;
+import godmode.detectors.Detector;
+import godmode.detectors.deploy.lifecycle.RepositoryText;
+import godmode.detectors.deploy.unit.DataMounts;
+import java.util.stream.Stream;
 
 /** Do old images pile up on the host of a store, which stops when the disk is full? */
 @AutoService(Detector.class)

@@ -20,8 +20,9 @@ public final class KilledStart extends LifeQuestion {
   private static final Duration MIGRATION_TIME = Duration.ofMinutes(2);
   private static final Duration JVM_TIME = Duration.ofMinutes(1);
 
-  private static final String JVM_IMAGE = "(.*/)?(eclipse-temurin|openjdk|amazoncorretto|tomcat|jetty|keycloak|jenkins)";
- private static final List<String> MIGRATION_LIBRARIES =
+  private static final String JVM_IMAGE =
+      "(.*/)?(eclipse-temurin|openjdk|amazoncorretto|tomcat|jetty|keycloak|jenkins)";
+  private static final List<String> MIGRATION_LIBRARIES =
       List.of("org.flywaydb:flyway-core", "org.liquibase:liquibase-core");
 
   /**
@@ -83,7 +84,9 @@ public final class KilledStart extends LifeQuestion {
             Optional.of(new Delay("it has a JVM to start", JVM_TIME, at))
                 .filter(
                     unused ->
-                        isSpring || living.baseImage().repository().matches(JVM_IMAGE) || chain.calls().stream()
+                        isSpring
+                            || living.baseImage().repository().matches(JVM_IMAGE)
+                            || chain.calls().stream()
                                 .anyMatch(
                                     it -> RepositoryPath.name(it.words().get(0)).equals("java"))))
         .flatMap(Optional::stream);

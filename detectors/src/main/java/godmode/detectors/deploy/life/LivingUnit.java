@@ -1,25 +1,23 @@
 package godmode.detectors.deploy.life;
 
-import java.util.LinkedHashMap;
-import godmode.formats.settings.RawSetting;
-
-import godmode.detectors.deploy.unit.Mount;
-import java.util.stream.Stream;
-
 import godmode.core.assembly.evidence.ObservedValue;
 import godmode.core.facts.catalog.TechnologyLookup;
 import godmode.core.facts.fact.Attributes;
 import godmode.detectors.deploy.common.UnitGroups;
 import godmode.detectors.deploy.limits.UnitImage;
 import godmode.detectors.deploy.unit.DeployedUnit;
+import godmode.detectors.deploy.unit.Mount;
 import godmode.detectors.deploy.unit.UnitGroup;
 import godmode.formats.ParsedRepository;
 import godmode.formats.docker.Dockerfile;
 import godmode.formats.docker.DockerfileReader;
+import godmode.formats.settings.RawSetting;
 import godmode.formats.yaml.ConfigNode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A unit with everything that a question about its life may need. */
 record LivingUnit(DeployedUnit unit, UnitGroup group, UnitImage image, TechnologyLookup catalog) {
@@ -40,7 +38,9 @@ record LivingUnit(DeployedUnit unit, UnitGroup group, UnitImage image, Technolog
                                         group,
                                         UnitImage.of(
                                             unit, /* isSidecar= */ false, repository, catalog),
-                                        catalog))).filter(LivingUnit::works).toList());
+                                        catalog)))
+                .filter(LivingUnit::works)
+                .toList());
   }
 
   private boolean works() {
@@ -69,13 +69,20 @@ record LivingUnit(DeployedUnit unit, UnitGroup group, UnitImage image, Technolog
   /** Whether no other Dockerfile of its module could be the one that builds its image. */
   boolean isImageKnown() {
     return unit.image().isBuilt()
-        || image.dockerfile().stream().allMatch(own ->
-            image.files().stream()
-                .filter(it -> it.name().contains("Dockerfile") && !it.name().matches(".*(dev|test|local).*"))
-                .allMatch(it -> it.path().equals(own.file())));
+        || image.dockerfile().stream()
+            .allMatch(
+                own ->
+                    image.files().stream()
+                        .filter(
+                            it ->
+                                it.name().contains("Dockerfile")
+                                    && !it.name().matches(".*(dev|test|local).*"))
+                        .allMatch(it -> it.path().equals(own.file())));
   }
 
-  /** The named volumes that Docker creates for it, and fills from the image while they are empty. */
+  /**
+   * The named volumes that Docker creates for it, and fills from the image while they are empty.
+   */
   Stream<Mount> dockerVolumes() {
     return unit.mounts().stream()
         .filter(it -> group.platform().equals("compose") && it.nodeFolder().isPresent());
@@ -104,19 +111,25 @@ record LivingUnit(DeployedUnit unit, UnitGroup group, UnitImage image, Technolog
   /** Its settings, and the variables of its Dockerfile that they leave in place. */
   List<RawSetting> variables() {
     Map<String, RawSetting> byName = new LinkedHashMap<>();
-    unit.settings().stream().filter(it -> !it.isUnseen()).forEach(it -> byName.putIfAbsent(it.key(), it));
+    unit.settings().stream()
+        .filter(it -> !it.isUnseen())
+        .forEach(it -> byName.putIfAbsent(it.key(), it));
     // A variable that is imported from elsewhere may replace that of the image.
     dockerfile()
         .filter(unused -> !hasUnseenVariables())
         .ifPresent(
             file ->
                 file.environment()
-                    .forEach((name, value) -> byName.putIfAbsent(name, new RawSetting(name, value.written(), value.place()))));
+                    .forEach(
+                        (name, value) ->
+                            byName.putIfAbsent(
+                                name, new RawSetting(name, value.written(), value.place()))));
     return List.copyOf(byName.values());
   }
 
   boolean hasUnseenVariables() {
-    return !unit.variables().isComplete() || unit.settings().stream().anyMatch(RawSetting::isUnseen);
+    return !unit.variables().isComplete()
+        || unit.settings().stream().anyMatch(RawSetting::isUnseen);
   }
 
   /** A field of its Compose service, or of its container in a pod. */

@@ -1,13 +1,13 @@
 package godmode.detectors.deploy.life;
 
-import godmode.detectors.deploy.lifecycle.RepositoryText;
-import godmode.core.facts.fact.Certainty;
-import godmode.core.assembly.evidence.Mishap;
 import com.google.auto.service.AutoService;
+import godmode.core.assembly.evidence.Mishap;
+import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.fact.Ground;
 import godmode.core.facts.vocabulary.Orchestrator;
 import godmode.detectors.Detector;
+import godmode.detectors.deploy.lifecycle.RepositoryText;
 import java.util.stream.Stream;
-import godmode.core.facts.fact.Ground;
 
 /** Does a container with a restart policy start again when its host does? */
 @AutoService(Detector.class)
@@ -26,7 +26,11 @@ public final class MissedBoot extends LifeQuestion {
         living.unit().product().isStateful()
             || living.field("ports").or(() -> living.field("expose")).isPresent();
     return living.field("restart").stream()
-        .filter(it -> serves && living.unit().runsOn(Orchestrator.COMPOSE) && it.written().startsWith("on-failure"))
+        .filter(
+            it ->
+                serves
+                    && living.unit().runsOn(Orchestrator.COMPOSE)
+                    && it.written().startsWith("on-failure"))
         .filter(unused -> !RepositoryText.of(living.repository()).has(STARTS_AT_BOOT))
         .map(
             it ->

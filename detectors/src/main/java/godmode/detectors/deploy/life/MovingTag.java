@@ -1,7 +1,5 @@
 package godmode.detectors.deploy.life;
 
-import godmode.formats.settings.FloatingTag;
-
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Mishap;
 import godmode.core.facts.catalog.Technology;
@@ -11,9 +9,9 @@ import godmode.detectors.deploy.unit.DataMounts;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.Mount;
 import godmode.formats.docker.Dockerfile;
+import godmode.formats.settings.FloatingTag;
 import godmode.formats.yaml.ConfigNode;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Can the next pull bring a version that refuses the data, or no image at all? */

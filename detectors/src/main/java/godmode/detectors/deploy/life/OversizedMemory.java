@@ -1,14 +1,14 @@
 package godmode.detectors.deploy.life;
 
-import godmode.core.facts.fact.Certainty;
+import com.google.auto.service.AutoService;
+import godmode.core.assembly.evidence.Mishap;
 import godmode.core.assembly.evidence.ObservedValue;
+import godmode.core.facts.fact.Certainty;
+import godmode.detectors.Detector;
 import godmode.detectors.server.workload.MemorySizes;
 import godmode.formats.settings.RawSetting;
 import java.util.List;
-import com.google.auto.service.AutoService;
-import godmode.detectors.Detector;
 import java.util.Optional;
-import godmode.core.assembly.evidence.Mishap;
 import java.util.stream.Stream;
 
 /** May a process grow beyond the memory of its container? */
@@ -29,7 +29,11 @@ public final class OversizedMemory extends LifeQuestion {
                     .map(
                         it ->
                             Mishap.Kind.OVERSIZED_MEMORY
-                                .of(living.name(), it.at(), it.value().toString(), limit.value().toString())
+                                .of(
+                                    living.name(),
+                                    it.at(),
+                                    it.value().toString(),
+                                    limit.value().toString())
                                 .citing(limit.at())
                                 .known(Certainty.WRITTEN.varyingIf(true))));
   }
@@ -37,10 +41,11 @@ public final class OversizedMemory extends LifeQuestion {
   /** The options of the program that keeps running win over variables. */
   private static Optional<ObservedValue<Integer>> size(LivingUnit living) {
     Stream<RawSetting> options =
-        new StartChain(living).calls().stream()
-            .reduce((first, last) -> last)
-            .map(it -> new RawSetting("", String.join(" ", it.words()), it.at()))
-            .stream();
+        new StartChain(living)
+            .calls().stream()
+                .reduce((first, last) -> last)
+                .map(it -> new RawSetting("", String.join(" ", it.words()), it.at()))
+                .stream();
     List<RawSetting> settings = Stream.concat(options, living.variables().stream()).toList();
     return MemorySizes.own(settings).or(() -> MemorySizes.nodeHeap(settings));
   }

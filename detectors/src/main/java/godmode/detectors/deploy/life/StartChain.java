@@ -63,7 +63,7 @@ final class StartChain {
   record Barrier(String what, SourceLocation at, Optional<Repair> repair) {}
 
   private final LivingUnit living;
- private final boolean hasKnownEntrypoint;
+  private final boolean hasKnownEntrypoint;
   private final List<Call> calls = new ArrayList<>();
   private final List<Barrier> barriers = new ArrayList<>();
 
@@ -89,7 +89,8 @@ final class StartChain {
                         .flatMap(Dockerfile::command)
                         .map(StartChain::ofImage));
     hasKnownEntrypoint = entrypoint.isPresent() || hasPlainImage(living);
- mayForward = !hasKnownEntrypoint
+    mayForward =
+        !hasKnownEntrypoint
             || living
                 .unit()
                 .declaration()
@@ -194,6 +195,7 @@ final class StartChain {
               List.of(),
               !isDash(shell)),
           isMain,
+          call.isPlain(),
           depth);
     } else if (file.isPresent()) {
       ProvidedFile it = file.get();
@@ -205,6 +207,7 @@ final class StartChain {
               fromFile.subList(1, fromFile.size()),
               false),
           isMain,
+          call.isPlain(),
           depth);
     } else if (packageScript.isPresent()) {
       // npm passes the signal on to its shell. The other package managers were not tried.
@@ -218,6 +221,7 @@ final class StartChain {
               List.of(),
               !isDash("sh")),
           isMain,
+          call.isPlain(),
           depth);
     } else {
       calls.add(new Call(words, call.at(), call.isPlain()));
@@ -232,7 +236,7 @@ final class StartChain {
   private record Script(
       String what, String text, SourceLocation at, List<String> arguments, boolean mayExec) {}
 
-  private void script(Script script, boolean isMain, int depth) {
+  private void script(Script script, boolean isMain, boolean isPlain, int depth) {
     List<Call> steps = ScriptOutline.of(script.text(), script.at());
     Optional<Call> last =
         steps.stream()
@@ -248,7 +252,7 @@ final class StartChain {
               .flatMap(it -> it.equals("$@") ? script.arguments().stream() : Stream.of(it))
               .toList();
       run(
-          new Call(words, step.at(), step.isPlain()),
+          new Call(words, step.at(), step.isPlain() && isPlain),
           isMain && isLast && step.isPlain(),
           depth + 1);
     }

@@ -1,17 +1,16 @@
 package godmode.detectors.deploy.life;
 
-import godmode.core.facts.fact.SourceLocation;
-import godmode.core.facts.fact.Certainty;
-import java.util.stream.Stream;
-import java.util.List;
-import godmode.detectors.deploy.unit.DeployedUnit;
-import godmode.core.assembly.evidence.Repair;
-import godmode.detectors.deploy.lifecycle.RepositoryText;
-import godmode.core.facts.fact.Ground;
 import com.google.auto.service.AutoService;
-import godmode.detectors.deploy.unit.DataMounts;
-import godmode.detectors.Detector;
 import godmode.core.assembly.evidence.Mishap;
+import godmode.core.assembly.evidence.Repair;
+import godmode.core.facts.fact.Certainty;
+import godmode.core.facts.fact.Ground;
+import godmode.core.facts.fact.SourceLocation;
+import godmode.detectors.Detector;
+import godmode.detectors.deploy.lifecycle.RepositoryText;
+import godmode.detectors.deploy.unit.DataMounts;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Can the log of a container fill the disk of a host that holds data? */
 @AutoService(Detector.class)
@@ -34,7 +33,6 @@ public final class UnlimitedLog extends LifeQuestion {
             && living.field("logging.options.max-size").isEmpty();
     if (!living.group().platform().equals("compose")
         || !isUnlimited
-        
         || living.group().servers().stream().allMatch(it -> DataMounts.of(it).isEmpty())
         || RepositoryText.of(living.repository()).has(ENGINE_LOG_OPTIONS)) {
       return Stream.empty();

@@ -1,12 +1,11 @@
 package godmode.detectors.deploy.life;
 
-import godmode.detectors.deploy.life.WrittenPaths.Content;
-
 import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Mishap;
 import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.vocabulary.Orchestrator;
 import godmode.detectors.Detector;
+import godmode.detectors.deploy.life.WrittenPaths.Content;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.Mount;
 import godmode.detectors.server.workload.ModuleCode;
@@ -36,7 +35,7 @@ public final class UnsavedFiles extends LifeQuestion {
       return Stream.empty();
     }
     return WrittenPaths.of(living).stream()
-        .filter(it -> it.content() == Content.DATABASE || Mount.mayHoldData(it.readings().get(0)))
+        .filter(it -> it.content() != Content.OTHER || Mount.mayHoldData(it.readings().get(0)))
         .flatMap(it -> judge(living, it).stream());
   }
 
@@ -49,12 +48,23 @@ public final class UnsavedFiles extends LifeQuestion {
             .findFirst();
     if (holder.isPresent()) {
       return holder
-          .filter(it -> living.isReplicated() && written.content() != Content.DATABASE && isPerInstance(it, written, living))
+          .filter(
+              it ->
+                  living.isReplicated()
+                      && written.content() != Content.DATABASE
+                      && written.content() != Content.CERTIFICATES
+                      && isPerInstance(it, written, living))
           .map(
               it ->
                   Mishap.Kind.UNSHARED_FILES
                       .of(living.name(), it.at(), path, written.because())
                       .citing(written.at()));
+    }
+    if (written.content() == Content.CERTIFICATES) {
+      return Optional.of(
+          Mishap.Kind.UNSAVED_CERTIFICATES
+              .of(living.name(), written.at(), path)
+              .known(Certainty.WRITTEN.varyingIf(true)));
     }
     if (isSupplied(living, path) || (!volumes.isEmpty() && makesLinks(living))) {
       return Optional.empty();
@@ -114,11 +124,14 @@ public final class UnsavedFiles extends LifeQuestion {
         : mount.mayHoldFolderOfData();
   }
 
-  private static boolean isPerInstance(Mount mount, WrittenPaths.Written written, LivingUnit living) {
+  private static boolean isPerInstance(
+      Mount mount, WrittenPaths.Written written, LivingUnit living) {
     return (mount.nodeFolder().isPresent()
             && !living.unit().runsOn(Orchestrator.COMPOSE)
             && living.unit().orchestration().placement().mayMove())
-        || (living.unit().technology().isEmpty() && (written.content() == Content.UPLOADS || mount.path().matches(".*(upload|media|attachment).*"))
+        || (living.unit().technology().isEmpty()
+            && (written.content() == Content.UPLOADS
+                || mount.path().matches(".*(upload|media|attachment).*"))
             && living.unit().declaration().whole().itemsOf("spec.volumeClaimTemplates").stream()
                 .anyMatch(it -> it.text("metadata.name").equals(Optional.of(mount.source()))));
   }

@@ -1,19 +1,19 @@
 package godmode.detectors.deploy.life;
 
-import godmode.detectors.deploy.unit.Mount;
+import com.google.auto.service.AutoService;
 import godmode.core.assembly.evidence.Mishap;
+import godmode.core.facts.fact.Certainty;
 import godmode.core.facts.fact.Ground;
 import godmode.detectors.Detector;
-import java.util.Optional;
-import java.util.stream.Stream;
 import godmode.detectors.deploy.lifecycle.RepositoryText;
-import java.util.regex.Pattern;
-import godmode.core.facts.fact.Certainty;
-import java.util.function.Predicate;
-import godmode.formats.yaml.ConfigNode;
-import godmode.formats.docker.Dockerfile;
-import com.google.auto.service.AutoService;
+import godmode.detectors.deploy.unit.Mount;
 import godmode.formats.RepositoryPath;
+import godmode.formats.docker.Dockerfile;
+import godmode.formats.yaml.ConfigNode;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Can the user of an image write to its volumes? Docker gives a new volume the owner of the folder
@@ -32,7 +32,9 @@ public final class UnwritableVolume extends LifeQuestion {
   @Override
   Stream<Mishap> ask(LivingUnit living) {
     Optional<ConfigNode> user =
-        living.field("user").or(() -> living.dockerfile().flatMap(Dockerfile::user))
+        living
+            .field("user")
+            .or(() -> living.dockerfile().flatMap(Dockerfile::user))
             .filter(it -> it.written().matches("(?!(root|0)\\b)[\\w-]+(:.*)?"));
     if (user.isEmpty()
         || living.dockerfile().isEmpty()
@@ -43,7 +45,8 @@ public final class UnwritableVolume extends LifeQuestion {
     return living
         .dockerVolumes()
         .filter(it -> it.path().matches(WRITTEN) && !isReadOnly(it, living))
-        .filter(it -> !mayExist(RepositoryPath.name(it.path()), living) && !mayBePrepared(it, living))
+        .filter(
+            it -> !mayExist(RepositoryPath.name(it.path()), living) && !mayBePrepared(it, living))
         .map(
             it ->
                 Mishap.Kind.UNWRITABLE_VOLUME
@@ -59,22 +62,35 @@ public final class UnwritableVolume extends LifeQuestion {
   }
 
   private static boolean mayExist(String folder, LivingUnit living) {
-    Predicate<String> mayCreate = Pattern.compile(folder + "|\\.sh\\b|mkdir[^&;]*\\$").asPredicate();
+    Predicate<String> mayCreate =
+        Pattern.compile(folder + "|\\.sh\\b|mkdir[^&;]*\\$").asPredicate();
     return living.dockerfile().stream()
-            .flatMap(it -> Stream.concat(it.steps().stream(), it.destinations().stream().map(ConfigNode::written)))
+            .flatMap(
+                it ->
+                    Stream.concat(
+                        it.steps().stream(), it.destinations().stream().map(ConfigNode::written)))
             .anyMatch(mayCreate)
         || living.image().module().isEmpty()
-        || living.image().files().stream().anyMatch(it -> ("/" + it.path()).contains("/" + folder + "/"));
+        || living.image().files().stream()
+            .anyMatch(it -> ("/" + it.path()).contains("/" + folder + "/"));
   }
 
   /** Another image may be the first to mount the volume, and a script may change its owner. */
   private static boolean mayBePrepared(Mount volume, LivingUnit living) {
     return living.group().units().stream()
-            .filter(it -> !it.image().base().map(ConfigNode::place).equals(living.unit().image().base().map(ConfigNode::place)) || !it.image().isBuilt())
+            .filter(
+                it ->
+                    !it.image()
+                            .base()
+                            .map(ConfigNode::place)
+                            .equals(living.unit().image().base().map(ConfigNode::place))
+                        || !it.image().isBuilt())
             .filter(it -> !it.name().equals(living.name()))
             .flatMap(it -> it.mounts().stream())
             .anyMatch(it -> it.source().equals(volume.source()))
-        || RepositoryText.of(living.repository()).with("\\bch(own|mod)\\b.*" + RepositoryPath.name(volume.path())).stream()
+        || RepositoryText.of(living.repository())
+            .with("\\bch(own|mod)\\b.*" + RepositoryPath.name(volume.path()))
+            .stream()
             .anyMatch(it -> !it.name().contains("Dockerfile"));
   }
 }

@@ -1,19 +1,15 @@
 package godmode.detectors.deploy.life;
 
-import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.vocabulary.BundledText;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.Mount;
-import godmode.formats.LineIndex;
 import godmode.formats.RepositoryPath;
 import godmode.formats.docker.Dockerfile;
 import godmode.formats.settings.RawSetting;
 import godmode.formats.yaml.ConfigNode;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +31,8 @@ final class WrittenPaths {
     DATABASE,
     /** What users create, and expect from every instance. */
     UPLOADS,
+    /** What a proxy gets from a certificate authority. */
+    CERTIFICATES,
     OTHER
   }
 
@@ -58,6 +56,14 @@ final class WrittenPaths {
 
   private static final Pattern OBJECT_STORE =
       Pattern.compile("(?i).*(S3|BUCKET|MINIO|BLOB|CLOUDINARY|LITESTREAM).*");
+
+  private static final Pattern ACME_STORAGE =
+      Pattern.compile("--certificates\\w+\\.[\\w-]+\\.acme\\.storage=(/[\\w./-]+)");
+
+  /** Finds the directives by which Caddy requests no certificate, or keeps it elsewhere. */
+  private static final Pattern OWN_CERTIFICATES =
+      Pattern.compile(
+          "(?m)^\\s*(tls (internal|/)|auto_https|local_certs|storage|:80\\b|http://|localhost)");
 
   private static final List<String[]> IMAGES =
       BundledText.rows(WrittenPaths.class, "kept-paths.tsv").toList();
@@ -83,6 +89,7 @@ final class WrittenPaths {
             paths.variables.stream().flatMap(it -> paths.ofVariable(it).stream()),
             paths.ofKnownImage(),
             paths.ofDockerfile(),
+            paths.ofProxy().stream(),
             FrameworkPaths.of(living, paths.mayUseObjectStore()))
         .flatMap(it -> it)
         .toList();
@@ -114,11 +121,9 @@ final class WrittenPaths {
             && DATABASE_NAME.matcher(variable.key()).matches()
             && (path.contains("/") || !scheme.isEmpty() || !path.endsWith(".db")))) {
       return Optional.of(
-          new Written(
-              databaseReadings(scheme, path), because, Content.DATABASE, variable.at()));
+          new Written(databaseReadings(scheme, path), because, Content.DATABASE, variable.at()));
     }
-    return Optional.of(
-            new Written(List.of(resolved(path)), because, Content.OTHER, variable.at()))
+    return Optional.of(new Written(List.of(resolved(path)), because, Content.OTHER, variable.at()))
         .filter(
             unused ->
                 scheme.isEmpty()
@@ -173,6 +178,25 @@ final class WrittenPaths {
                     "its image keeps " + row[2] + " there",
                     Content.UPLOADS,
                     unit.image().at()));
+  }
+
+  /** Traefik is told where to keep its certificates, and Caddy gets them if it serves HTTPS. */
+  private Optional<Written> ofProxy() {
+    DeployedUnit unit = living.unit();
+    boolean isPublicCaddy =
+        living.baseImage().repository().equals("caddy")
+            && unit.declaration().container().itemsAt("ports").stream()
+                .anyMatch(it -> it.written().endsWith("443:443"))
+            && unit.files().get().stream()
+                .filter(it -> it.name().startsWith("Caddyfile"))
+                .anyMatch(it -> !OWN_CERTIFICATES.matcher(it.text().get()).find());
+    return unit.command().tokens().stream()
+        .map(ACME_STORAGE::matcher)
+        .filter(Matcher::matches)
+        .map(it -> it.group(1))
+        .findFirst()
+        .or(() -> Optional.of("/data").filter(unused -> isPublicCaddy))
+        .map(it -> new Written(List.of(it), "", Content.CERTIFICATES, unit.command().at()));
   }
 
   private Stream<Written> ofDockerfile() {

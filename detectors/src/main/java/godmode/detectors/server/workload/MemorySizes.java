@@ -20,7 +20,8 @@ public final class MemorySizes {
   /** Captures the size in a JVM option such as {@code -Xmx512m}. */
   private static final Pattern HEAP = Pattern.compile("-Xmx(\\d{1,12}[kKmMgGtT]?)\\b");
 
-  private static final Pattern NODE_HEAP = Pattern.compile("--max[-_]old[-_]space[-_]size=(\\d{1,7})\\b");
+  private static final Pattern NODE_HEAP =
+      Pattern.compile("--max[-_]old[-_]space[-_]size=(\\d{1,7})\\b");
 
   /** Settings of servers that reserve their largest part of memory. */
   private static final Pattern CACHE_SIZE_KEY =
@@ -93,8 +94,13 @@ public final class MemorySizes {
     return settings.stream()
         .flatMap(
             setting ->
-                NODE_HEAP.matcher(setting.value()).results()
-                    .map(it -> ObservedValue.stated(Attributes.OWN_MEMORY, Integer.valueOf(it.group(1)), setting.at())))
+                NODE_HEAP
+                    .matcher(setting.value())
+                    .results()
+                    .map(
+                        it ->
+                            ObservedValue.stated(
+                                Attributes.OWN_MEMORY, Integer.valueOf(it.group(1)), setting.at())))
         .findFirst();
   }
 
