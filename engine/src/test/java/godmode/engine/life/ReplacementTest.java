@@ -189,7 +189,7 @@ final class ReplacementTest {
       COPY . /app/ ! volumes: ["files:/app/public"] ! compose.yaml:2 After a deploy, the old files stay in /app/public of web: the volume files hides those of the new image, and Docker fills a volume only while it is empty
       COPY . /app/ ! volumes: ["files:/app/public"], command: "sh -c 'cp -r dist/. public && exec serve'" !
       WORKDIR /app; COPY . . ! volumes: ["files:/app/uploads"] !
-      WORKDIR /app; COPY . . ! volumes: [".:/app"] !
+      WORKDIR /app; COPY . . ! volumes: [".:/app", "files:/app/node_modules"] !
       COPY seed /app/data ! volumes: ["files:/app/data"] !
       """)
   void a_named_volume_hides_the_files_of_a_new_image(String steps, String fields, String expected) {

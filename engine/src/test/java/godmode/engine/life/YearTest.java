@@ -131,7 +131,7 @@ class YearTest {
       quoteCharacter = '`',
       textBlock =
           """
-      certonly --webroot ! init: true ! compose.yaml:3 The TLS certificate of edge expires within 90 days: certbot only requests it, and nothing in this repository renews it
+      certonly --webroot ! init: true ! compose.yaml:3 The TLS certificate of edge expires within 90 days: no script or schedule in this repository renews it with certbot
       sh -c 'while certbot renew; do sleep 12h; done' ! init: true ! compose.yaml:2 Clients of edge may get an expired TLS certificate: certbot renews the files, but nothing in this repository reloads the server afterwards
       sh -c 'while certbot renew; do sleep 12h; done' ! command: "sh -c 'while sleep 6h; do nginx -s reload; done & exec nginx'" !
       """)

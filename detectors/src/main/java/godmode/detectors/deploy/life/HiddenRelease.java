@@ -41,7 +41,7 @@ public final class HiddenRelease extends LifeQuestion {
     }
     return living
         .dockerVolumes()
-        .filter(it -> !SEEDED.matcher(it.path()).find())
+        .filter(it -> !SEEDED.matcher(it.path()).find() && !isInWorkingCopy(it, living))
         .flatMap(
             volume ->
                 living.dockerfile().stream()
@@ -57,6 +57,12 @@ public final class HiddenRelease extends LifeQuestion {
                                     Certainty.of(Ground.DEFAULT)
                                         .guessedUnless(living.isImageKnown()))))
         .limit(1);
+  }
+
+  /** Where a folder of the host replaces the code, no release comes with the image. */
+  private static boolean isInWorkingCopy(Mount volume, LivingUnit living) {
+    return living.unit().mounts().stream()
+        .anyMatch(it -> it.kind() == Mount.Kind.BIND && volume.path().startsWith(it.path() + "/"));
   }
 
   private static boolean hides(String mount, String destination) {
