@@ -1,5 +1,7 @@
 package godmode.engine;
 
+import godmode.core.judgment.risk.Risk;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.assembly.design.Design;
@@ -216,6 +218,14 @@ class AnsibleDeploymentsTest {
 
     assertThat(SystemAnalysis.of(review.shownDesign(), review).risks())
         .anySatisfy(it -> assertThat(it.components()).containsExactlyInAnyOrder("mysql", "web"));
+  }
+
+  @Test
+  void the_only_host_of_a_container_is_not_blamed_on_compose() throws IOException {
+    Review review = shop("one\n", "- docker_container: {name: web, image: acme/web, ports: ['80:80']}\n").session().review();
+
+    assertThat(SystemAnalysis.of(review.shownDesign(), review).risks().stream().map(Risk::message))
+        .contains("If the host fails, web stops: the playbooks put everything on one host");
   }
 
   @Test

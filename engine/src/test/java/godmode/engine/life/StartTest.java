@@ -22,6 +22,7 @@ final class StartTest {
           """
       args: [serve] | web.yaml:11 Each rollout sends requests to pods of web that are still starting: there is no readiness probe
       startupProbe: {tcpSocket: {port: 80}} |
+      command: [sh, -c, --], args: ["trap : TERM; sleep infinity & wait"] |
       """)
   void a_pod_without_a_probe_gets_requests_too_early(String fields, String expected) {
     Map<String, String> files = Map.of("web.yaml", Manifests.deployment(1, fields));

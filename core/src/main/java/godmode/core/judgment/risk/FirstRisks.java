@@ -24,7 +24,7 @@ public final class FirstRisks {
       Risk risk = risks.get(waiting);
       int yielding =
           IntStream.range(0, COUNT).filter(it -> isUsual(risks.get(it))).max().orElse(-1);
-      if (yielding >= 0 && !isUsual(risk) && matters.test(risk)) {
+      if (yielding >= 0 && !isUsual(risk) && !risk.isOutageOfComponent() && matters.test(risk)) {
         risks.add(COUNT, risks.remove(waiting));
         risks.add(COUNT, risks.remove(yielding));
       }
@@ -36,7 +36,8 @@ public final class FirstRisks {
   private static boolean isUsual(Risk risk) {
     return switch (risk.cause().kind()) {
       case NO_BACKUP_FOUND, PERIODIC_BACKUPS, ONE_HOST, COMMON -> true;
-      case OUTAGE -> risk.findings().isEmpty();
+      // An outage with a finding keeps its place, but takes none: the finding is shown anyway.
+ case OUTAGE -> risk.findings().isEmpty();
       default -> false;
     };
   }
