@@ -1,7 +1,5 @@
 package godmode.engine;
 
-import godmode.core.judgment.risk.Risk;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import godmode.core.assembly.design.Design;
@@ -11,6 +9,7 @@ import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.resource.Precaution;
 import godmode.core.judgment.review.Review;
+import godmode.core.judgment.risk.Risk;
 import godmode.core.judgment.risk.SystemAnalysis;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -222,7 +221,10 @@ class AnsibleDeploymentsTest {
 
   @Test
   void the_only_host_of_a_container_is_not_blamed_on_compose() throws IOException {
-    Review review = shop("one\n", "- docker_container: {name: web, image: acme/web, ports: ['80:80']}\n").session().review();
+    Review review =
+        shop("one\n", "- docker_container: {name: web, image: acme/web, ports: ['80:80']}\n")
+            .session()
+            .review();
 
     assertThat(SystemAnalysis.of(review.shownDesign(), review).risks().stream().map(Risk::message))
         .contains("If the host fails, web stops: the playbooks put everything on one host");

@@ -174,6 +174,24 @@ final class StartTest {
   }
 
   @Test
+  void ecs_replaces_a_task_whose_check_cannot_pass() {
+    String check =
+        "healthCheck = { command = [\"CMD-SHELL\", \"curl -f http://localhost/ || exit 1\"] }";
+    Map<String, String> files =
+        Map.of(
+            "main.tf",
+            Manifests.ecs("", check),
+            "web/Dockerfile",
+            "FROM python:3.13-slim",
+            "web/requirements.txt",
+            "flask");
+
+    assertThat(Days.of(folder, files).lines(Kind.FAILING_CHECK))
+        .containsExactly(
+            "main.tf:1 The health check of web can never pass, so no new instance stays in service: it calls curl, which python:3.13-slim does not have");
+  }
+
+  @Test
   void a_check_that_cannot_pass_stops_whatever_waits_for_it() {
     String compose =
         """

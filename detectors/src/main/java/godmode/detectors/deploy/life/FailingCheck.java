@@ -26,7 +26,7 @@ public final class FailingCheck extends LifeQuestion {
   /** Matches a check that is one request. Group 1 is the program. */
   private static final Pattern REQUEST =
       Pattern.compile(
-          "(?s)(?:.*\\bCMD(?:-SHELL)? )?(?:\\S*sh -c )?(?:/usr/bin/)?(curl|wget) (?:(?!\\|\\||;).)*(?:\\|\\| exit 1)?");
+          "(?s)(?:.*\\bCMD(?:-SHELL)? )?(?:\\S*sh -c )?(?:/usr/bin/)?(curl|wget) (?:(?!\\|\\||;).)*+(?:\\|\\| exit 1)?");
 
   private static final Pattern LOCAL_PORT =
       Pattern.compile("(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d+)\\b");

@@ -129,7 +129,8 @@ final class StartChain {
     List<String> programs =
         calls.stream()
             .map(it -> RepositoryPath.name(it.words().get(0)))
-            .filter(it -> !REMARKS.contains(it) && !it.equals("trap")).toList();
+            .filter(it -> !REMARKS.contains(it) && !it.equals("trap"))
+            .toList();
     // An unknown entry point may start a server before it runs the command.
     return hasKnownEntrypoint && !programs.isEmpty() && IDLE.containsAll(programs);
   }
