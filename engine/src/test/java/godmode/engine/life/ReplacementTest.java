@@ -146,6 +146,9 @@ final class ReplacementTest {
 
     assertThat(Days.of(folder, files).lines(Kind.UNDONE_SCALING))
         .isEqualTo(Stream.ofNullable(expected).toList());
+    assertThat(Days.of(folder, files).system().ordinaryDays())
+        .as("the steps for Kubernetes do not apply to ECS")
+        .noneMatch(it -> it.fix().toString().contains("kubectl"));
   }
 
   @ParameterizedTest

@@ -161,7 +161,7 @@ class YearTest {
       ENV NODE_OPTIONS=--max-old-space-size=4096; CMD ["node", "--max-old-space-size=700", "a.js"] !
       """)
   void a_heap_must_fit_into_its_container(String steps, String expected) {
-    Days days = Days.of(folder, Manifests.built("FROM node:22; " + steps, "mem_limit: 1g"));
+    Days days = Days.of(folder, Manifests.built("FROM node:22; " + steps, "mem_limit: 1G"));
 
     assertThat(days.lines(Kind.OVERSIZED_MEMORY)).isEqualTo(Stream.ofNullable(expected).toList());
   }

@@ -19,6 +19,7 @@ import godmode.formats.yaml.ConfigNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -109,7 +110,11 @@ public final class ComposeUnits {
             .map(it -> ComposeDefinitions.of(service, variables, project.files())),
         Stream.of("deploy.resources.limits.memory", "mem_limit")
             .flatMap(path -> service.tree().get(path).stream())
-            .flatMap(limit -> MemorySizes.limit(limit.written(), limit.place()).stream())
+            // Docker means binary units in either case, and the lower case selects those.
+            .flatMap(
+                limit ->
+                    MemorySizes.limit(limit.written().toLowerCase(Locale.ROOT), limit.place())
+                        .stream())
             .findFirst(),
         new DeployedUnit.Declaration(service.tree(), service.tree()),
         orchestration,

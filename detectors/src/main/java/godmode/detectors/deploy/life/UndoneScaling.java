@@ -34,7 +34,8 @@ public final class UndoneScaling extends LifeQuestion {
                         it.written(),
                         "desired_count",
                         "an autoscaling target",
-                        "Add desired_count to ignore_changes in the lifecycle block of the service."));
+                        "Add desired_count to ignore_changes in the lifecycle block of the service.",
+                        ""));
     Optional<Mishap> ofWorkload =
         living
             .autoscaler()
@@ -53,7 +54,8 @@ public final class UndoneScaling extends LifeQuestion {
                                         it.written(),
                                         "replicas",
                                         "an autoscaler",
-                                        "Remove replicas from the manifest.")
+                                        "Remove replicas from the manifest.",
+                                        "The deploy that removes replicas can scale to 1 once. Remove it with 'kubectl apply edit-last-applied' first, or deploy at a quiet time.")
                                     .citing(scaler.at())
                                     .repairedBy(List.of(new Repair.RemoveKey(it.place())))));
     return Stream.concat(ofService.stream(), ofWorkload.stream())

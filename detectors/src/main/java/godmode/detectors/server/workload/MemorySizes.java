@@ -47,10 +47,10 @@ public final class MemorySizes {
           case "M" -> 1_000_000;
           case "G" -> 1_000_000_000;
           case "T" -> 1_000_000_000_000L;
-          case "k", "kb", "Ki", "KB", "kB" -> 1024;
-          case "m", "mb", "Mi", "MB" -> 1024 * 1024;
-          case "g", "gb", "Gi", "GB" -> 1024 * 1024 * 1024;
-          case "t", "tb", "Ti", "TB" -> 1024L * 1024 * 1024 * 1024;
+          case "k", "kb", "ki", "kib", "Ki", "KB", "kB" -> 1024;
+          case "m", "mb", "mi", "mib", "Mi", "MB" -> 1024 * 1024;
+          case "g", "gb", "gi", "gib", "Gi", "GB" -> 1024 * 1024 * 1024;
+          case "t", "tb", "ti", "tib", "Ti", "TB" -> 1024L * 1024 * 1024 * 1024;
           // An unknown unit gives the size 0, which is rejected below.
           default -> 0;
         };
