@@ -11,10 +11,10 @@
 
   <modules>
     <module>core</module>
+    <module>formats</module>
     <module>catalog</module>
     <module>interview</module>
     <module>record</module>
-    <module>formats</module>
     <module>code</module>
     <module>detectors</module>
     <module>flows</module>
@@ -81,8 +81,9 @@
     <snakeyaml.version>2.7</snakeyaml.version>
 
     <lint.skip>false</lint.skip>
-    <!-- Tests are short: an optimizing compiler and a concurrent collector cost more than they save. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
+    <!-- Tests are short: an optimizing compiler and a concurrent collector cost more than they save.
+         A large heap spares collections, and large pages, which only Linux has, spare page faults. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <test.forks>1</test.forks><!-- modules that others wait for use all cores -->
   </properties>
 
@@ -348,6 +349,7 @@
           <execution><!-- tests get the linter, but no null checks -->
             <id>default-testCompile</id>
             <configuration>
+              <proc>none</proc>
               <compilerArgs combine.self="override">
                 <arg>-Xlint:all,-processing,-serial</arg>
                 <arg>-Werror</arg>
@@ -397,6 +399,28 @@
     </plugins>
   </build>
   <profiles>
+    <profile><!-- Slow tests run only if -Dtest selects them, or with -Dslow, as in .ci/run. -->
+      <id>without-slow-tests</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>slow</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <id>with-slow-tests</id>
+      <activation>
+        <property>
+          <name>slow</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
     <profile><!-- without Error Prone and NullAway, in a folder of its own, so that the gate still sees every class -->
       <id>quick</id>
       <properties>

@@ -160,22 +160,47 @@
               </target>
             </configuration>
           </execution>
-          <execution>
-            <id>checksum</id>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <target>
-                <move file="${project.build.directory}/dist.zip" tofile="${project.build.directory}/dist/godmode.zip" />
-                <checksum file="${project.build.directory}/dist/godmode.zip" algorithm="SHA-256" fileext=".sha256" forceoverwrite="true" pattern="{0}  {1}" />
-                <touch file="${project.build.directory}/dist/built" />
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile><!-- also packs the program, for packaging/package -->
+      <id>zip</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <configuration>
+              <formats>
+                <format>dir</format>
+                <format>zip</format>
+              </formats>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>checksum</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <target>
+                    <move file="${project.build.directory}/dist.zip" tofile="${project.build.directory}/dist/godmode.zip" />
+                    <checksum file="${project.build.directory}/dist/godmode.zip" algorithm="SHA-256" fileext=".sha256" forceoverwrite="true" pattern="{0}  {1}" />
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

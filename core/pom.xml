@@ -14,5 +14,7 @@
 
   <properties>
     <module.name>godmode.core</module.name>
+    <!-- Every module waits for this one. It has no services, and looking for them takes a seventh of its compilation. -->
+    <maven.compiler.proc>none</maven.compiler.proc>
   </properties>
 </project>

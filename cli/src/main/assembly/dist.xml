@@ -3,7 +3,6 @@
   <id>dist</id>
   <formats>
     <format>dir</format>
-    <format>zip</format>
   </formats>
   <baseDirectory>godmode</baseDirectory>
   <files>

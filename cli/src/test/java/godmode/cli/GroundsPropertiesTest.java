@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,7 @@ class GroundsPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("renamings")
+  @Tag("slow")
   void renaming_services_and_folders_changes_no_established_conclusion(int seed, Platform platform)
       throws Exception {
     List<String> names = suggestiveNames(seed);

@@ -113,6 +113,7 @@ class InterviewRunTest {
 
   @Tag("once")
   @Test
+  @Tag("slow")
   void a_session_interrupted_at_any_key_resumes_to_the_same_record() throws IOException {
     Repository whole = shop("whole");
     typing(enters(60), whole);

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,6 +215,7 @@ class SharedCodePropertiesTest {
     "go, /go/bin/api; ./second, true, false",
     "go, ./start; ./start, false, false"
   })
+  @Tag("slow")
   void renaming_changes_no_established_conclusion(
       String language, String starts, boolean showsServer, boolean showsWorker) throws Exception {
     Set<String> neutral = established(language, starts, NEUTRAL, "code");

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("tools")
 @Tag("once")
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class RealServersTest {
   @TempDir private Path folder;
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ class ReproductionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"redis", "etcd", "postgresql", "kafka", "mongodb"})
+  @Tag("slow")
   void randomly_generated_stores_are_read_as_one_cluster(String product) throws IOException {
     List<Experiment> experiments = FailureOracle.draw(product, 6, 1);
     assertThat(experiments).filteredOn(experiment -> experiment.name().equals("member")).hasSize(6);

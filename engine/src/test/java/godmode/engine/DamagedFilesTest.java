@@ -36,6 +36,7 @@ class DamagedFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void damaged_files_do_not_stop_a_review() {
     SplittableRandom random = new SplittableRandom(20_261_223);
     DamagedFiles.WHOLE.forEach(

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole interviews with random answers, over replication families, settings and platforms. */
 @Tag("once")
+@Tag("slow")
 class InterviewPropertiesTest {
   private static final long SEED = 20_261_226;
   private static final int CASES = 42;

@@ -240,6 +240,7 @@ class OneConsistencyModelTest {
 
   @Test
   @Tag("once")
+  @Tag("slow")
   void no_two_outputs_disagree() {
     Random random = new Random(SEED);
     List<Map.Entry<Case, Shown>> cases =

@@ -48,11 +48,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What holds for the page of every repository, whatever people answer. */
+@Tag("slow")
 class PagePropertiesTest {
   private static final String FOLDER = "docs";
   private static final String NOTE = "<b>a | *b*</b>";

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.eclipse.jgit.api.Git;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +140,7 @@ class RevisionReuseTest {
   }
 
   @Test
+  @Tag("slow")
   void random_changes_give_the_same_result_as_two_full_reviews() throws Exception {
     Random random = new Random(7);
     List<String> paths = List.copyOf(VARIANTS.keySet());

@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class CodeGeneratorTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JAVA", "SPRING"})
+  @Tag("slow")
   void every_pattern_passes_the_tests_that_come_with_it(Flavour flavour) throws Exception {
     for (Pattern pattern : PatternRegistry.in(flavour)) {
       TestExecutionSummary summary = whole(flavour).run(PACKAGE, tests(pattern, flavour));
@@ -56,6 +58,7 @@ class CodeGeneratorTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JAVA", "SPRING"})
+  @Tag("slow")
   void without_any_of_its_mechanisms_a_pattern_fails_its_tests(Flavour flavour) throws Exception {
     Installed.once();
     List<Mutant> all = new ArrayList<>();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is generated in Go is well-formed, passes its tests, and fails them when crippled. */
 @Tag("tools")
 @Tag("once")
+@Tag("slow")
 class GoTest {
   /** No mechanism is in them, and sockets take long to link. */
   private static final Set<String> SOCKETS = Set.of("server.go", "server_test.go", "tcp.go");

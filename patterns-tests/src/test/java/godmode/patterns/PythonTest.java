@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is generated in Python passes its tests, and fails them when crippled. */
 @Tag("tools")
 @Tag("once")
+@Tag("slow")
 class PythonTest {
   private static final List<Pattern> IN_PYTHON = PatternRegistry.in(Flavour.PYTHON);
 

@@ -23,6 +23,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /** What generated tests see with a stand-in is so with the real server. */
 @Tag("tools")
 @Tag("once")
+@Tag("slow")
 class ServersTest {
   @TempDir private Path folder;
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many small edits of many small records; the seeds are fixed. */
 @Tag("once")
+@Tag("slow")
 class RecordWriterPropertyTest {
   private static final int SEEDS = 20;
   private static final int EDITS = 8;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stands for the user's own, and a server on the host.
  */
 @Tag("once")
+@Tag("slow")
 class DrillEngineTest {
   private static final String SHORT_DRILL =
       "godmode drill drilled --yes --no-save --timeout 3 --on web --function 'say hello' --fault ";

@@ -85,6 +85,7 @@ class GeneratedManifestsTest {
 
   @Tag("once")
   @Test
+  @Tag("slow")
   void without_any_of_its_mechanisms_a_manifest_has_findings() throws IOException {
     List<String> unnoticed = new ArrayList<>();
     for (Pattern pattern : DEPLOYED) {

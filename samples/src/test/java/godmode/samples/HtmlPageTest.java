@@ -287,6 +287,7 @@ class HtmlPageTest {
   }
 
   @Test
+  @Tag("slow")
   void both_themes_pass_the_accessibility_checks() {
     media("prefers-color-scheme", "light");
     String light = at("body").getCssValue("background-color");

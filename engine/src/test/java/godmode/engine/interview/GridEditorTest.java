@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -253,6 +254,7 @@ class GridEditorTest {
   }
 
   @Test
+  @Tag("slow")
   void any_edits_change_only_what_they_name_and_no_requirement_contradicts_a_cell()
       throws IOException {
     Random random = new Random(1);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * are always checked; TLC confirms a {@link CaseSample} of them.
  */
 @Tag("once")
+@Tag("slow")
 class TlcTest {
   private static final Pattern DISTINCT = Pattern.compile("([0-9]+) distinct states found");
   private static final int SECONDS_MAX = 120;

@@ -66,6 +66,7 @@ class FailoverExperimentTest {
 
   @Tag("once")
   @Test
+  @Tag("slow")
   void every_mutant_is_caught_and_few_faults_are_enough() {
     assertCaught("asynchronous", PLAN, 1);
     assertCaught("no-fencing", PLAN, 1);

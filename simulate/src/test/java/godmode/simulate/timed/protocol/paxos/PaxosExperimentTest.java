@@ -73,6 +73,7 @@ class PaxosExperimentTest {
 
   @Tag("once")
   @Test
+  @Tag("slow")
   void every_mutant_is_caught() {
     int caught = 0;
     for (String mutant : PAXOS.metadata().mutants().keySet()) {
