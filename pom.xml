@@ -11,6 +11,7 @@
 
   <modules>
     <module>core</module>
+    <module>prelink</module>
     <module>formats</module>
     <module>catalog</module>
     <module>interview</module>
@@ -38,6 +39,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.0</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <auto-service.version>1.1.1</auto-service.version>
     <error-prone.version>2.42.0</error-prone.version>

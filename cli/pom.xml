@@ -53,6 +53,12 @@
       <artifactId>godmode-drill</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency><!-- a step of the build; it is not shipped -->
+      <groupId>godmode</groupId>
+      <artifactId>godmode-prelink</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -93,6 +99,16 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution><!-- early, because prepare.xml links a copy of it -->
+            <id>default-jar</id>
+            <phase>prepare-package</phase>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -155,7 +171,10 @@
                   <property name="checkout" location="${project.basedir}/.." />
                   <property name="lib" location="${project.build.directory}/unsigned" />
                   <property name="work" location="${project.build.directory}/picocli-${picocli.version}" />
+                  <property name="own.jar" location="${project.build.directory}/${project.build.finalName}.jar" />
                   <reference refid="maven.plugin.classpath" />
+                  <reference refid="maven.compile.classpath" />
+                  <reference refid="maven.runtime.classpath" />
                 </ant>
               </target>
             </configuration>

@@ -20,6 +20,12 @@
   <dependencies>
     <dependency>
       <groupId>godmode</groupId>
+      <artifactId>godmode-prelink</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>godmode</groupId>
       <artifactId>godmode-cli</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -49,6 +49,7 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <excludes>
+        <exclude>godmode:*</exclude>
         <exclude>info.picocli:*</exclude>
         <exclude>io.github.bonede:tree-sitter-*</exclude>
         <exclude>org.eclipse.*:*</exclude>

@@ -1,7 +1,21 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Writes files for the lib folder of the program to ${lib}. cli/pom.xml calls it. -->
 <project default="all">
-  <target name="all" depends="picocli,origin" />
+  <target name="all" depends="link,picocli,origin" />
+
+  <!-- The program gets linked copies of its own jars, which start faster; see Prelinker. -->
+  <target name="link">
+    <copy todir="${lib}" flatten="true" overwrite="true">
+      <file file="${own.jar}" />
+      <restrict>
+        <path refid="maven.runtime.classpath" />
+        <name regex="godmode-[^/\\]*\.jar$" />
+      </restrict>
+    </copy>
+    <java classname="godmode.prelink.Prelinker" classpathref="maven.compile.classpath" failonerror="true">
+      <arg file="${lib}" />
+    </java>
+  </target>
 
   <!-- picocli is published as Java 5 classes, which the JVM leaves out of a class archive. -->
   <target name="picocli">

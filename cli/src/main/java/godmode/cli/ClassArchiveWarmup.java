@@ -14,8 +14,8 @@ import java.util.List;
  */
 final class ClassArchiveWarmup {
   /**
-   * Together they load nearly all classes that a check needs. Java 25 cannot archive more than
-   * about 10,000 linked lambdas, so the interview, the documents and rare reports are left out.
+   * Together they load nearly all classes that a check needs. Java 25 loads every archived class at
+   * each start, so the documents and rare reports are left out.
    */
   private static final List<String> COMMANDS =
       List.of(
@@ -28,7 +28,8 @@ final class ClassArchiveWarmup {
               + " --format=sarif=2 --format=github=3 --format=markdown=4",
           "distributed shop --validate",
           "distributed platform --validate --since=HEAD",
-          "distributed shop --failures",
+          "check shop",
+          "failures tickets",
           "fix shop",
           "simulate --list",
           "simulate raft --runs=1",

@@ -64,6 +64,7 @@ class ArchitectureTest {
             "simulate",
             "templates",
             "patterns"));
+    MODULES.put("prelink", List.of());
     MODULES.put("reproduce", List.of("core"));
     MODULES.put("drill", List.of("core", "templates", "reproduce"));
     MODULES.put(
@@ -88,6 +89,7 @@ class ArchitectureTest {
     LIBRARIES.put("org.eclipse.jgit", List.of("engine"));
     LIBRARIES.put("com.hubspot.jinjava", List.of("formats.jinja"));
     LIBRARIES.put("jinjava", List.of("formats.jinja"));
+    LIBRARIES.put("org.objectweb.asm", List.of("prelink"));
     LIBRARIES.put("org.jline", List.of("cli"));
     LIBRARIES.put(
         "org.yaml.snakeyaml", List.of("record", "code.libraries", "formats", "reproduce.scenario"));
