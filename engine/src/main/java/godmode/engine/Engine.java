@@ -1,6 +1,5 @@
 package godmode.engine;
 
-import godmode.catalog.Catalog;
 import godmode.core.analysis.observed.CheckedDrill;
 import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.Design;
@@ -20,9 +19,6 @@ import godmode.core.facts.observed.SavedDrill;
 import godmode.core.judgment.review.CounterexampleFinder;
 import godmode.core.judgment.review.FindingPolicy;
 import godmode.core.judgment.review.Review;
-import godmode.core.judgment.review.Reviewer;
-import godmode.core.judgment.review.Rule;
-import godmode.core.judgment.review.Rules;
 import godmode.core.judgment.review.RunNotice;
 import godmode.detectors.DetectorBugException;
 import godmode.detectors.DetectorRunner;
@@ -41,67 +37,32 @@ import godmode.engine.names.RuleNameResolver;
 import godmode.formats.ParallelExecutor;
 import godmode.formats.ParsedRepository;
 import godmode.record.Config;
-import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Connects the detectors, the catalog and the rules. */
 public final class Engine {
 
-  /** Completes when the catalog, which loads in the background, is ready. */
-  private final CompletableFuture<TechnologyLookup> catalogFuture;
-
-  private final RuleNameResolver rules;
-  private final Reviewer reviewer;
-  private final CounterexampleFinder counterexampleFinder;
+  private final BundledKnowledge knowledge;
 
   /** Is told of each phase of a review as it begins. */
   private final Consumer<Phase> progress;
 
-  private Engine(
-      CompletableFuture<TechnologyLookup> catalogFuture,
-      List<Rule> rules,
-      CounterexampleFinder counterexampleFinder,
-      Consumer<Phase> progress) {
+  private Engine(BundledKnowledge knowledge, Consumer<Phase> progress) {
+    this.knowledge = knowledge;
     this.progress = progress;
-    this.catalogFuture = catalogFuture;
-    this.rules = new RuleNameResolver(rules);
-    this.reviewer = new Reviewer(rules);
-    this.counterexampleFinder = counterexampleFinder;
-  }
-
-  private Engine(Engine shared) {
-    this.progress = shared.progress;
-    this.catalogFuture = shared.catalogFuture;
-    this.rules = shared.rules;
-    this.reviewer = shared.reviewer.remembering();
-    this.counterexampleFinder = shared.counterexampleFinder;
   }
 
   /** An engine for the reviews of one session, which judges an unchanged deployment only once. */
   public Engine forSession() {
-    return new Engine(this);
+    return new Engine(knowledge.remembering(), progress);
   }
 
-  /**
-   * Loads the catalog, the rules and the detectors on another core while a command line is parsed.
-   */
+  /** Starts to load the catalog, the detectors and the rules, and returns at once. */
   public static void preload() {
-    Thread loader =
-        new Thread(
-            () -> {
-              Catalog.load();
-              Rules.onClassPath();
-              DetectorRunner.onClassPath();
-            },
-            "preload");
-    loader.setDaemon(true);
-    // The review loads the same classes, so it reports any failure itself.
-    loader.setUncaughtExceptionHandler((thread, failure) -> {});
-    loader.start();
+    BundledKnowledge.load();
   }
 
   /** Creates an engine with the catalog, the rules and the models on the class path. */
@@ -111,27 +72,22 @@ public final class Engine {
 
   /** The same engine; it reports each phase that it begins. */
   public static Engine bundled(Consumer<Phase> progress) {
-    // The catalog is read while rules and models are loaded, and the repository is listed.
-    return new Engine(
-        CompletableFuture.supplyAsync(Catalog::load),
-        Rules.onClassPath(),
-        ScenarioCounterexampleFinder.onClassPath(),
-        progress);
+    return new Engine(BundledKnowledge.load(), progress);
   }
 
   /** The catalog of products. The call waits until it is loaded. */
   public TechnologyLookup known() {
-    return catalogFuture.join();
+    return knowledge.catalog().join();
   }
 
   /** Finds counterexamples with the models behind the rules. */
   public CounterexampleFinder models() {
-    return counterexampleFinder;
+    return knowledge.judges().join().models();
   }
 
   /** The names of the rules that are applied. */
   public RuleNameResolver rules() {
-    return rules;
+    return knowledge.judges().join().rules();
   }
 
   /**
@@ -165,10 +121,12 @@ public final class Engine {
     RepositorySnapshot snapshot = new IgnoreFilteredSnapshot(unfiltered, config, cache);
     progress.accept(Phase.READ);
     ParsedRepository repository = ParsedRepository.of(snapshot);
-    repository.readAhead(ParallelExecutor.onAllCores());
+    ParallelExecutor threads = ParallelExecutor.onAllCores();
+    threads.run(
+        () -> repository.readAhead(threads), () -> Definitions.readAhead(repository, config));
     Definitions definitions = new Definitions(repository, config);
     // A file that only commands reach must not be listed as passed over.
-    definitions.views().forEach(it -> it.readAhead(ParallelExecutor.onAllCores()));
+    threads.forEach(definitions.views(), it -> it.readAhead(new ParallelExecutor(1)));
     progress.accept(Phase.DETECT);
     TechnologyLookup catalog = known();
     List<RunNotice> notices = new ArrayList<>();
@@ -190,6 +148,8 @@ public final class Engine {
             DevelopmentGuess.in(reassigned),
             definitions.all(),
             reassigned.stream().flatMap(Omission::in).toList(),
+            // The defect that a notice reports may be that of their reader.
+            notices.isEmpty() ? definitions.externalCharts(repository) : List.of(),
             List.of());
     return drills.isEmpty()
         ? analysis
@@ -228,6 +188,7 @@ public final class Engine {
         List.of(),
         List.of(),
         emptyAnalysis.omissions(),
+        List.of(),
         List.of());
   }
 
@@ -287,17 +248,25 @@ public final class Engine {
                 new DesignBuilder(system, topology, declared, known()).designs(),
                 topology),
             topology);
-    return reviewer.review(system, topology, designs, declared, policy, analysis.notices());
+    return knowledge
+        .judges()
+        .join()
+        .reviewer()
+        .review(system, topology, designs, declared, policy, analysis.notices());
   }
 
   /** Judges other designs of a reviewed system, without its acceptances and severities. */
   public Review review(Review original, List<Design> designs) {
-    return reviewer.review(
-        original.system(),
-        original.topology(),
-        designs,
-        original.declared(),
-        FindingPolicy.NONE,
-        List.of());
+    return knowledge
+        .judges()
+        .join()
+        .reviewer()
+        .review(
+            original.system(),
+            original.topology(),
+            designs,
+            original.declared(),
+            FindingPolicy.NONE,
+            List.of());
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -36,6 +37,21 @@ public final class ParallelExecutor {
       batches.add(work.subList(from, Math.min(from + BATCH_SIZE, work.size())));
     }
     return map(batches, mapBatch).stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns when all tasks have ended. */
+  public void run(Runnable... tasks) {
+    forEach(List.of(tasks), Runnable::run);
+  }
+
+  /** As {@link #map}, for a task without a result. */
+  public <T> void forEach(Iterable<T> inputs, Consumer<T> task) {
+    map(
+        inputs,
+        input -> {
+          task.accept(input);
+          return input;
+        });
   }
 
   /** Returns the results in input order. Tasks must not throw. */

@@ -108,6 +108,11 @@ public final class ReadTrackingSnapshot implements RepositorySnapshot {
     }
 
     @Override
+    public boolean hasBinaryContent() {
+      return file.hasBinaryContent();
+    }
+
+    @Override
     public <T> T parse(Class<T> type, Function<String, T> parser) {
       return snapshot.cache.parse(type, path(), text().orElse(""), parser);
     }

@@ -46,6 +46,7 @@ final class TextFile implements SourceFile {
   private final SkippedSink skipped;
   private final AtomicLong cacheBudget;
   private volatile @Nullable String cached;
+  private volatile @Nullable Boolean hasBinaryContent;
 
   private TextFile(
       String path,
@@ -153,6 +154,16 @@ final class TextFile implements SourceFile {
             Locale.ROOT,
             "is larger than %,d bytes and was skipped; split it, or add it to paths.ignore",
             sizeMax));
+  }
+
+  @Override
+  public boolean hasBinaryContent() {
+    Boolean known = hasBinaryContent;
+    if (known == null) {
+      known = SourceFile.super.hasBinaryContent();
+      hasBinaryContent = known;
+    }
+    return known;
   }
 
   private Optional<String> decode(byte[] bytes) {

@@ -5,6 +5,7 @@ import godmode.core.assembly.evidence.Omission;
 import godmode.core.assembly.evidence.Topology;
 import godmode.core.judgment.review.RunNotice;
 import godmode.formats.deploy.DeploymentDefinition;
+import godmode.formats.helm.ExternalChart;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +18,8 @@ import java.util.List;
  * @param developmentGuesses the files that are taken to be for development
  * @param definitions the deployments of the configuration, or else those found in the repository
  * @param omissions what the files deploy and the topology lacks, even if it has no deployment
+ * @param externalCharts the charts that are installed, but are not in the repository; their values
+ *     may hold secrets, and serve only to plan edits
  * @param drills the saved observations
  */
 public record Analysis(
@@ -27,6 +30,7 @@ public record Analysis(
     List<DevelopmentGuess> developmentGuesses,
     List<DeploymentDefinition> definitions,
     List<Omission> omissions,
+    List<ExternalChart> externalCharts,
     List<CheckedDrill> drills) {
   public Analysis {
     notices = List.copyOf(notices);
@@ -35,7 +39,16 @@ public record Analysis(
 
   /** An analysis in which no environment was guessed. */
   public Analysis(String suggestedName, Topology topology, int filesRead, List<RunNotice> notices) {
-    this(suggestedName, topology, filesRead, notices, List.of(), List.of(), List.of(), List.of());
+    this(
+        suggestedName,
+        topology,
+        filesRead,
+        notices,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   /** The same with further notices. */
@@ -50,6 +63,7 @@ public record Analysis(
         developmentGuesses,
         definitions,
         omissions,
+        externalCharts,
         drills);
   }
 
@@ -62,6 +76,7 @@ public record Analysis(
         developmentGuesses,
         definitions,
         omissions,
+        externalCharts,
         others);
   }
 }

@@ -15,6 +15,7 @@ import godmode.formats.ReadProblem;
 import godmode.formats.ansible.AnsibleReader;
 import godmode.formats.deploy.DeploymentDefinition;
 import godmode.formats.deploy.DeploymentFinder;
+import godmode.formats.helm.ExternalChart;
 import godmode.formats.kubernetes.Destination;
 import godmode.formats.kubernetes.KubernetesObjects;
 import godmode.formats.shell.Word;
@@ -52,6 +53,13 @@ public final class Definitions {
     if (views.isEmpty()) {
       remoteCalls.addAll(DeploymentFinder.remoteCalls(repository.snapshot()));
       found(repository).forEach(it -> views.put(it, repository.deployedBy(apartFromDefault(it))));
+    }
+  }
+
+  /** Follows the pipelines and scripts, which needs no other reader and can run beside them. */
+  public static void readAhead(ParsedRepository repository, Config config) {
+    if (config.deployments().isEmpty()) {
+      DeploymentFinder.in(repository.snapshot());
     }
   }
 
@@ -201,6 +209,14 @@ public final class Definitions {
 
   public List<ParsedRepository> views() {
     return List.copyOf(views.values());
+  }
+
+  /** The charts from elsewhere that the repository or any of these deployments installs. */
+  public List<ExternalChart> externalCharts(ParsedRepository repository) {
+    return Stream.concat(Stream.of(repository), views.values().stream())
+        .flatMap(it -> it.of(KubernetesObjects.class).stream())
+        .flatMap(it -> it.absent().stream())
+        .toList();
   }
 
   /** What the detectors report for each of them. */

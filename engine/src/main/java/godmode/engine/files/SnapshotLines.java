@@ -1,5 +1,6 @@
 package godmode.engine.files;
 
+import godmode.core.assembly.evidence.ParseCache;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.assembly.secret.FileSecrets;
@@ -22,9 +23,9 @@ public final class SnapshotLines implements SourceLines {
   /**
    * @param snapshot the snapshot; files outside it are not shown
    */
-  public SnapshotLines(RepositorySnapshot snapshot, StatedNames stated) {
+  public SnapshotLines(RepositorySnapshot snapshot, StatedNames stated, ParseCache cache) {
     this.snapshot = snapshot;
-    this.secrets = new RepositorySecrets(snapshot, stated);
+    this.secrets = new RepositorySecrets(snapshot, stated, cache);
   }
 
   /** Shows no lines of a file. */

@@ -9,22 +9,16 @@ import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.review.Finding;
 import godmode.detectors.deploy.charts.ChartServer;
 import godmode.detectors.deploy.charts.ChartValueChanges;
-import godmode.engine.analysis.Definitions;
 import godmode.engine.fix.Target.Site;
-import godmode.formats.ParsedRepository;
 import godmode.formats.edit.EditRefused;
-import godmode.formats.edit.EditedSnapshot;
 import godmode.formats.edit.Literals;
 import godmode.formats.edit.YamlSource;
 import godmode.formats.helm.ExternalChart;
-import godmode.formats.kubernetes.KubernetesObjects;
 import godmode.formats.yaml.ConfigNode;
-import godmode.record.Config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Sets the values of a third-party chart, also those that the repository leaves out. */
 final class ChartEdits {
@@ -38,14 +32,11 @@ final class ChartEdits {
    */
   record Assignment(ExternalChart chart, String path, String value, Optional<Site> written) {}
 
-  private final EditedSnapshot snapshot;
+  private final List<ExternalChart> charts;
   private final TechnologyLookup catalog;
-  private final Config config;
-  private @Nullable List<ExternalChart> charts;
 
-  ChartEdits(EditedSnapshot snapshot, TechnologyLookup catalog, Config config) {
-    this.config = config;
-    this.snapshot = snapshot;
+  ChartEdits(List<ExternalChart> charts, TechnologyLookup catalog) {
+    this.charts = charts;
     this.catalog = catalog;
   }
 
@@ -64,10 +55,9 @@ final class ChartEdits {
             .flatMap(it -> it.place().stream())
             .toList();
     List<Assignment> assignments = new ArrayList<>();
-    // The charts are loaded only if the component comes from one.
-    for (ExternalChart chart : chartReferences.isEmpty() ? List.<ExternalChart>of() : charts()) {
-      if (chartReferences.contains(chart.at())
-          && appliesToFinding(chart, finding, chartReferences)) {
+    for (ExternalChart chart :
+        charts.stream().filter(it -> chartReferences.contains(it.at())).distinct().toList()) {
+      if (appliesToFinding(chart, finding, chartReferences)) {
         // A chart may also deploy a ZooKeeper for its server. Only the one that the finding is
         // about counts.
         ChartServer.of(chart, catalog).stream()
@@ -88,23 +78,9 @@ final class ChartEdits {
   private boolean appliesToFinding(
       ExternalChart chart, Finding finding, List<SourceLocation> chartReferences) {
     return finding.environments().stream().anyMatch(chart.environment()::selects)
-        || charts().stream()
+        || charts.stream()
             .filter(it -> chartReferences.contains(it.at()))
             .noneMatch(it -> finding.environments().stream().anyMatch(it.environment()::selects));
-  }
-
-  private List<ExternalChart> charts() {
-    if (charts == null) {
-      ParsedRepository repository = ParsedRepository.of(snapshot);
-      charts =
-          Stream.concat(Stream.of(repository), new Definitions(repository, config).views().stream())
-              .flatMap(it -> it.of(KubernetesObjects.class).stream())
-              // These are the charts that are installed, but are not in the repository.
-              .flatMap(it -> it.absent().stream())
-              .distinct()
-              .toList();
-    }
-    return charts;
   }
 
   private static Assignment assignment(ExternalChart chart, String path, String value) {

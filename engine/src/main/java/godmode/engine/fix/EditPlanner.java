@@ -18,7 +18,6 @@ import godmode.formats.edit.References.Definition;
 import godmode.formats.edit.Span;
 import godmode.formats.edit.ValueFinder;
 import godmode.formats.edit.YamlSource;
-import godmode.record.Config;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,7 +66,6 @@ final class EditPlanner {
   private final EditedSnapshot snapshot;
   private final ReviewIndex review;
   private final TechnologyLookup catalog;
-  private final Config config;
   private final References references;
   private final MissingSettings missingSettings;
   private final ChartEdits charts;
@@ -88,15 +86,13 @@ final class EditPlanner {
     boolean changesSharedValue;
   }
 
-  EditPlanner(
-      EditedSnapshot snapshot, ReviewIndex review, TechnologyLookup catalog, Config config) {
-    this.config = config;
+  EditPlanner(EditedSnapshot snapshot, ReviewIndex review, TechnologyLookup catalog) {
     this.snapshot = snapshot;
     this.review = review;
     this.catalog = catalog;
     this.references = new References(snapshot);
     this.missingSettings = new MissingSettings(snapshot, catalog);
-    this.charts = new ChartEdits(snapshot, catalog, config);
+    this.charts = new ChartEdits(review.externalCharts(), catalog);
   }
 
   /**
@@ -166,7 +162,7 @@ final class EditPlanner {
 
   /** A planner for another state of the files. */
   EditPlanner on(EditedSnapshot edited, ReviewIndex reviewed) {
-    return new EditPlanner(edited, reviewed, catalog, config);
+    return new EditPlanner(edited, reviewed, catalog);
   }
 
   /**

@@ -8,6 +8,7 @@ import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.Patch;
 import godmode.core.judgment.review.Review;
 import godmode.engine.UserError;
+import godmode.engine.analysis.Analysis;
 import godmode.engine.fix.ReviewIndex.FindingKey;
 import godmode.engine.fix.Verifier.Verified;
 import godmode.engine.session.Session;
@@ -87,8 +88,8 @@ public final class Fixer {
     this.risksOf = risksOf;
     this.session = session;
     this.original = new EditedSnapshot(session.files());
-    this.lastReview = new ReviewIndex(session.review(), risksOf);
-    this.planner = new EditPlanner(original, lastReview, session.catalog(), session.config());
+    this.lastReview = new ReviewIndex(session.review(), session.analysis(), risksOf);
+    this.planner = new EditPlanner(original, lastReview, session.catalog());
   }
 
   /** The review of the files with all accepted edits. */
@@ -260,7 +261,8 @@ public final class Fixer {
     Map<String, String> texts = edited.changedSince(original);
     if (!texts.equals(lastTexts)) {
       try {
-        lastReview = new ReviewIndex(session.reviewWith(edited), risksOf);
+        Analysis analysis = session.analysisWith(edited);
+        lastReview = new ReviewIndex(session.reviewWith(edited, analysis), analysis, risksOf);
         lastTexts = texts;
       } catch (IOException unreadable) {
         throw new UncheckedIOException(unreadable);

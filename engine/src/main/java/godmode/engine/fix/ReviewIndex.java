@@ -8,6 +8,8 @@ import godmode.core.facts.fact.RuleSubject;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.review.Finding;
 import godmode.core.judgment.review.Review;
+import godmode.engine.analysis.Analysis;
+import godmode.formats.helm.ExternalChart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,6 +38,7 @@ final class ReviewIndex {
   private record Entry(int position, Environment environment, RuleSubject subject) {}
 
   private final Review review;
+  private final List<ExternalChart> externalCharts;
   private final List<Entry> subjects = new ArrayList<>();
   private final Map<String, List<Entry>> subjectsById = new HashMap<>();
   private final Map<Attribute<?>, Map<SourceLocation, List<Entry>>> subjectsByPlace =
@@ -53,7 +56,8 @@ final class ReviewIndex {
   private final Map<FindingKey, RiskTasks.Task> risks = new LinkedHashMap<>();
 
   /** Indexes a review, and the risks of one of its deployments if that is given. */
-  ReviewIndex(Review review, Optional<Environment> withRisks) {
+  ReviewIndex(Review review, Analysis analysis, Optional<Environment> withRisks) {
+    this.externalCharts = analysis.externalCharts();
     withRisks.ifPresent(
         environment ->
             RiskTasks.of(review, environment)
@@ -87,6 +91,10 @@ final class ReviewIndex {
 
   static <K, V> void add(Map<K, List<V>> index, K key, V value) {
     index.computeIfAbsent(key, it -> new ArrayList<>()).add(value);
+  }
+
+  List<ExternalChart> externalCharts() {
+    return externalCharts;
   }
 
   Review review() {

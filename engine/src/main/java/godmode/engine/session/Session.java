@@ -238,20 +238,21 @@ public final class Session {
     return new Session(engine, revision.orDeploymentsOf(config()), cache, Optional.of(submission));
   }
 
-  /** The review of other contents of the same files, with the same options and answers. */
-  public Review reviewWith(RepositorySnapshot edited) throws IOException {
-    return input
-        .reviewer(engine, input.request(), edited)
-        .of(
-            engine.analyze(
-                edited, input.config(), folder(), cache, Optional.of(analysis.topology())),
-            system,
-            answers.declared());
+  /** What is found in other contents of the same files. */
+  public Analysis analysisWith(RepositorySnapshot edited) {
+    return engine.analyze(
+        edited, input.config(), folder(), cache, Optional.of(analysis.topology()));
+  }
+
+  /** The review of those contents, with the same options and answers. */
+  public Review reviewWith(RepositorySnapshot edited, Analysis ofEdited) throws IOException {
+    return input.reviewer(engine, input.request(), edited).of(ofEdited, system, answers.declared());
   }
 
   /** The review with other downloads. */
   public Review reviewWith(LockedDownloads downloads) throws IOException {
-    return reviewWith(new SnapshotWithDownloads(input.files().repository(), downloads));
+    RepositorySnapshot files = new SnapshotWithDownloads(input.files().repository(), downloads);
+    return reviewWith(files, analysisWith(files));
   }
 
   /** What the lock file names, and what the review has looked up in it. */
@@ -335,7 +336,8 @@ public final class Session {
    * of a reviewed file.
    */
   public SourceLines sources() {
-    SnapshotLines lines = new SnapshotLines(input.files(), StatedNames.of(analysis().topology()));
+    SnapshotLines lines =
+        new SnapshotLines(input.files(), StatedNames.of(analysis().topology()), cache);
     return input
         .request()
         .answers()

@@ -2,6 +2,7 @@ package godmode.engine.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import godmode.core.assembly.evidence.ParseCache;
 import godmode.core.assembly.secret.StatedNames;
 import godmode.formats.DirectorySnapshot;
 import java.io.IOException;
@@ -14,7 +15,8 @@ class SnapshotLinesTest {
   @TempDir private Path folder;
 
   private SnapshotLines lines() throws IOException {
-    return new SnapshotLines(DirectorySnapshot.of(folder.resolve("shop")), StatedNames.NONE);
+    return new SnapshotLines(
+        DirectorySnapshot.of(folder.resolve("shop")), StatedNames.NONE, ParseCache.NONE);
   }
 
   @Test

@@ -3,7 +3,6 @@ package godmode.formats.shell;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -96,13 +95,7 @@ public final class Shell {
 
   /** The text of a file. Asking a binary or huge one for its text would list it as not checked. */
   public static Optional<String> sourceOf(SourceFile file) {
-    boolean isText =
-        file.size() <= TEXT_MAX
-            && file.bytes()
-                .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
-                .filter(raw -> raw.indexOf(0) >= 0 || raw.startsWith("version https://git-lfs"))
-                .isEmpty();
-    return isText ? file.text() : Optional.empty();
+    return file.size() <= TEXT_MAX && !file.hasBinaryContent() ? file.text() : Optional.empty();
   }
 
   public Scenario scenario() {

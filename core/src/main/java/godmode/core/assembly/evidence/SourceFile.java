@@ -1,6 +1,7 @@
 package godmode.core.assembly.evidence;
 
 import godmode.core.facts.fact.SourceLocation;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -23,6 +24,17 @@ public interface SourceFile {
    */
   default Optional<byte[]> bytes() {
     return Optional.empty();
+  }
+
+  /**
+   * Whether the file has a NUL byte anywhere, or only points to Git LFS. Unlike {@link #text},
+   * asking does not list such a file as skipped.
+   */
+  default boolean hasBinaryContent() {
+    return bytes()
+        .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
+        .filter(raw -> raw.indexOf(0) >= 0 || raw.startsWith("version https://git-lfs"))
+        .isPresent();
   }
 
   /**

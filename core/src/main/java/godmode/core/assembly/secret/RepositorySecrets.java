@@ -1,5 +1,6 @@
 package godmode.core.assembly.secret;
 
+import godmode.core.assembly.evidence.ParseCache;
 import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 public final class RepositorySecrets {
   private final RepositorySnapshot snapshot;
   private final StatedNames stated;
+  private final ParseCache cache;
 
   /** By path, the secrets that each file shows when it is read alone. */
   private final Map<String, FileSecrets> secretsShownByFile = new ConcurrentHashMap<>();
@@ -34,13 +36,18 @@ public final class RepositorySecrets {
 
   /** Scans nothing yet. */
   public RepositorySecrets(RepositorySnapshot snapshot) {
-    this(snapshot, StatedNames.NONE);
+    this(snapshot, StatedNames.NONE, snapshot.cache());
   }
 
-  /** Lets quoted code show these names. */
-  public RepositorySecrets(RepositorySnapshot snapshot, StatedNames stated) {
+  /**
+   * Lets quoted code show these names.
+   *
+   * @param cache holds the files that the review has scanned already
+   */
+  public RepositorySecrets(RepositorySnapshot snapshot, StatedNames stated, ParseCache cache) {
     this.snapshot = snapshot;
     this.stated = stated;
+    this.cache = cache;
   }
 
   /** The secrets that a file shows by itself; none if there is no such file. */
@@ -48,13 +55,11 @@ public final class RepositorySecrets {
     return secretsShownByFile.computeIfAbsent(
         path,
         unused ->
-            snapshot
-                .cache()
-                .parse(
-                    FileSecrets.class,
-                    path,
-                    text(path),
-                    text -> new FileSecrets(text.lines().toList())));
+            cache.parse(
+                FileSecrets.class,
+                path,
+                text(path),
+                text -> new FileSecrets(text.lines().toList())));
   }
 
   /** The secrets of a file, including the values of variables that other files say to be secret. */

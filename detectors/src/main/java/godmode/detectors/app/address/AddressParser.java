@@ -167,7 +167,8 @@ public final class AddressParser {
       return List.of(server.get());
     }
     List<Address> addresses = new ArrayList<>();
-    for (String item : LIST_BREAK.split(OPTIONS.matcher(text).replaceFirst(""), -1)) {
+    String hosts = text.contains(",") ? OPTIONS.matcher(text).replaceFirst("") : text;
+    for (String item : LIST_BREAK.split(hosts, -1)) {
       Optional<Address> address = hostAndPort(/* scheme= */ "", item, /* database= */ "");
       if (address.isEmpty()) {
         return List.of(); // a word that is not a host means that the text is prose
@@ -185,9 +186,13 @@ public final class AddressParser {
     if (!text.contains("{")) {
       return text;
     }
-    return CREDENTIALS
-        .matcher(EXPRESSION.matcher(text).replaceAll(GAP))
-        .replaceAll(credentials -> Matcher.quoteReplacement(credentials.group().replace(GAP, "")));
+    String withGaps = EXPRESSION.matcher(text).replaceAll(GAP);
+    return !withGaps.contains(GAP)
+        ? withGaps
+        : CREDENTIALS
+            .matcher(withGaps)
+            .replaceAll(
+                credentials -> Matcher.quoteReplacement(credentials.group().replace(GAP, "")));
   }
 
   /** The server of a connection string that is not a URL. */

@@ -64,8 +64,9 @@ public final class ConfigFolderAddressDetector implements Detector {
     }
     for (UnitGroup group : UnitGroups.of(repository, catalog)) {
       for (DeployedUnit unit : group.servers()) {
-        if (!unit.product().isKnown()) {
-          report(unit, group, files.stream().filter(it -> isOf(unit, it)).toList(), sink);
+        List<SourceFile> ownFiles = files.stream().filter(it -> isOf(unit, it)).toList();
+        if (!unit.product().isKnown() && !ownFiles.isEmpty()) {
+          report(unit, group, ownFiles, sink);
         }
       }
     }

@@ -13,7 +13,10 @@ import godmode.detectors.server.role.ClientFailover;
 import godmode.detectors.server.role.ContainerProduct;
 import godmode.formats.ParsedRepository;
 import godmode.formats.settings.RawSetting;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Resolves the addresses of one set of Kubernetes objects: Services, pods and Ingress hosts. */
@@ -27,6 +30,10 @@ final class PodNetwork implements Network {
 
   private final ParsedRepository repository;
   private final TechnologyLookup catalog;
+
+  /** Several detectors ask for the same client. */
+  private final Map<DeployedUnit, List<AddressedHost>> hostsByClient =
+      Collections.synchronizedMap(new IdentityHashMap<>());
 
   PodNetwork(
       WorkloadUnits units,
@@ -64,8 +71,14 @@ final class PodNetwork implements Network {
   @Override
   public List<AddressedHost> addressedBy(DeployedUnit client) {
     Workload workload = units.workload(client);
-    return AddressedHost.in(
-        client.settings(), (setting, address) -> destination(workload, setting, address), catalog);
+    return hostsByClient.computeIfAbsent(
+        client,
+        unused ->
+            List.copyOf(
+                AddressedHost.in(
+                    client.settings(),
+                    (setting, address) -> destination(workload, setting, address),
+                    catalog)));
   }
 
   private Optional<AddressedHost.Destination> destination(

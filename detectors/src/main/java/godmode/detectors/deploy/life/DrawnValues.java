@@ -5,20 +5,16 @@ import godmode.core.assembly.evidence.Mishap;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.core.facts.upgrade.UpgradeGuides;
 import godmode.detectors.Detector;
-import godmode.detectors.deploy.lifecycle.RepositoryText;
 import godmode.detectors.deploy.unit.DataMounts;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.formats.ParsedRepository;
 import godmode.formats.kubernetes.Destination;
 import godmode.formats.kubernetes.KubernetesObject;
 import godmode.formats.kubernetes.KubernetesObjects;
-import godmode.formats.shell.Shell;
 import godmode.formats.yaml.ConfigNode;
 import godmode.formats.yaml.UnresolvedReason;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +28,6 @@ import java.util.stream.Stream;
 @AutoService(Detector.class)
 public final class DrawnValues extends LifeQuestion {
   static final String WITHOUT_LOOKUP = "at each sync, since lookup finds nothing under Argo CD";
-
-  /** Finds what lets a template keep the value of the installed release. */
-  private static final Pattern KEEPS =
-      Pattern.compile("\\blookup\\s|Release\\.(IsInstall|IsUpgrade|Revision)");
-
-  private static final Pattern INCLUDE = Pattern.compile("\\b(?:include|template)\\s+\"([^\"]+)\"");
 
   /** Other random variables are there to restart the pods at each upgrade. */
   private static final Pattern SECRET_NAME =
@@ -98,7 +88,17 @@ public final class DrawnValues extends LifeQuestion {
                     && it.root().get("spec.ignoreDifferences").isEmpty());
   }
 
+  /** The answers so far, because each unit also asks about all stores beside it. */
+  private record Known(Map<DeployedUnit, List<Drawn>> byUnit) {}
+
   private static List<Drawn> drawn(DeployedUnit unit, ParsedRepository repository) {
+    return repository
+        .shared(Known.class, unused -> new Known(new IdentityHashMap<>()))
+        .byUnit()
+        .computeIfAbsent(unit, it -> find(it, repository));
+  }
+
+  private static List<Drawn> find(DeployedUnit unit, ParsedRepository repository) {
     List<Drawn> drawn = new ArrayList<>();
     for (KubernetesObjects objects : repository.of(KubernetesObjects.class)) {
       if (!unit.sources().contains(objects.source())) {
@@ -112,7 +112,7 @@ public final class DrawnValues extends LifeQuestion {
                   return;
                 }
                 SourceLocation at = value.place().withoutOrigins();
-                if (!mayKeep(at, repository)) {
+                if (!KeptValues.of(repository).mayBeKeptBy(at.file())) {
                   drawn.add(new Drawn(name, at, "at each upgrade"));
                 } else if (isRenderedWithoutCluster(objects)) {
                   drawn.add(new Drawn(name, at, WITHOUT_LOOKUP));
@@ -145,8 +145,11 @@ public final class DrawnValues extends LifeQuestion {
 
   private static Stream<ConfigNode.Entry> data(
       KubernetesObjects objects, String kind, Optional<String> name) {
-    return objects.objects().stream()
-        .filter(it -> it.kind().equals(kind) && name.filter(it::hasName).isPresent())
+    return name.stream()
+        .flatMap(
+            wanted ->
+                objects.objects().stream()
+                    .filter(it -> it.kind().equals(kind) && it.hasName(wanted)))
         .map(KubernetesObject::root)
         .filter(it -> isUpdated(it) && it.at("immutable").flatMap(ConfigNode::flag).isEmpty())
         .flatMap(
@@ -161,30 +164,5 @@ public final class DrawnValues extends LifeQuestion {
         .flatMap(it -> it.at("helm.sh/hook"))
         .filter(it -> !it.written().contains("upgrade"))
         .isEmpty();
-  }
-
-  /** Whether the template, or a named template that it includes, asks for the installed value. */
-  private static boolean mayKeep(SourceLocation at, ParsedRepository repository) {
-    Optional<String> template = repository.snapshot().file(at.file()).flatMap(Shell::sourceOf);
-    Deque<String> texts = new ArrayDeque<>(template.stream().toList());
-    List<String> definitions =
-        RepositoryText.of(repository).with("\\bdefine\\s+\"").stream()
-            .flatMap(it -> Stream.of(Shell.sourceOf(it).orElse("").split("\\bdefine\\s+\"", -1)))
-            .toList();
-    Set<String> included = new HashSet<>();
-    while (!texts.isEmpty()) {
-      String text = texts.pop();
-      if (KEEPS.matcher(text).find()) {
-        return true;
-      }
-      INCLUDE
-          .matcher(text)
-          .results()
-          .map(it -> it.group(1) + "\"")
-          .filter(included::add)
-          .forEach(
-              name -> definitions.stream().filter(it -> it.startsWith(name)).forEach(texts::add));
-    }
-    return template.isEmpty();
   }
 }

@@ -36,7 +36,6 @@ import java.util.stream.Stream;
 /** States the backups that cron jobs and systemd timers make on the hosts of Ansible. */
 @AutoService(Detector.class)
 public final class HostBackupDetector implements Detector {
-  private static final Pattern REMOTE = Pattern.compile(BackupTable.section("remote").written());
 
   /** Finds a word for backups in a command, or in the name of a role, package or file. */
   private static final Pattern NAMED =
@@ -82,6 +81,8 @@ public final class HostBackupDetector implements Detector {
       List<BackupCommand> calls,
       boolean isNamed,
       boolean isRemote) {
+    private static final Pattern REMOTE = Pattern.compile(BackupTable.section("remote").written());
+
     static Job of(ScheduledCommand command, Host host) {
       String code = COMMENT.matcher(command.script().text()).replaceAll("");
       List<BackupCommand> calls = BackupCommand.in(code, Map.of());

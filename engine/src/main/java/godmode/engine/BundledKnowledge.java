@@ -1,0 +1,65 @@
+package godmode.engine;
+
+import godmode.catalog.Catalog;
+import godmode.core.facts.catalog.TechnologyLookup;
+import godmode.core.judgment.review.CounterexampleFinder;
+import godmode.core.judgment.review.Reviewer;
+import godmode.core.judgment.review.Rule;
+import godmode.core.judgment.review.Rules;
+import godmode.detectors.DetectorRunner;
+import godmode.engine.names.RuleNameResolver;
+import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The catalog, the rules and the models on the class path. They load while files are read. */
+record BundledKnowledge(
+    CompletableFuture<TechnologyLookup> catalog, CompletableFuture<Judges> judges) {
+  /** The rules, with the models behind them. */
+  record Judges(RuleNameResolver rules, Reviewer reviewer, CounterexampleFinder models) {
+    private static Judges onClassPath() {
+      List<Rule> rules = Rules.onClassPath();
+      return new Judges(
+          new RuleNameResolver(rules),
+          new Reviewer(rules),
+          ScenarioCounterexampleFinder.onClassPath());
+    }
+
+    private Judges remembering() {
+      return new Judges(rules, reviewer.remembering(), models);
+    }
+  }
+
+  private static @Nullable BundledKnowledge shared;
+
+  /** Returns at once. The first call starts to load, in the order in which a review needs it. */
+  static synchronized BundledKnowledge load() {
+    if (shared == null) {
+      CompletableFuture<TechnologyLookup> catalog =
+          CompletableFuture.supplyAsync(Catalog::load, BundledKnowledge::inBackground);
+      shared =
+          new BundledKnowledge(
+              catalog,
+              catalog.thenApplyAsync(
+                  unused -> {
+                    DetectorRunner.onClassPath(); // only initializes their classes
+                    return Judges.onClassPath();
+                  },
+                  BundledKnowledge::inBackground));
+    }
+    return shared;
+  }
+
+  /** Unlike the common pool, a new thread finds the services of its caller's class loader. */
+  private static void inBackground(Runnable task) {
+    Thread thread = new Thread(task, "preload");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** The same, with a reviewer that judges an unchanged deployment only once. */
+  BundledKnowledge remembering() {
+    return new BundledKnowledge(catalog, judges.thenApply(Judges::remembering));
+  }
+}
