@@ -44,10 +44,12 @@ public final class ModuleSettings {
 
   private final ParsedRepository repository;
   private final Map<String, SpringApplication> applicationsByFolder = new HashMap<>();
-  private final Map<String, List<Property>> settingsByFolder = new ConcurrentHashMap<>();
+  private final Map<String, List<Setting>> settingsByFolder = new ConcurrentHashMap<>();
 
   /** Caches whether any file contains a match of each pattern. */
   private final Map<Pattern, Boolean> isWrittenByPattern = new ConcurrentHashMap<>();
+
+  private record Setting(String normalizedKey, Property property) {}
 
   private ModuleSettings(ParsedRepository repository) {
     this.repository = repository;
@@ -68,7 +70,8 @@ public final class ModuleSettings {
   /** The settings whose key matches. */
   public Stream<Property> all(String folder, Predicate<String> isWantedKey) {
     return settingsByFolder.computeIfAbsent(folder, this::read).stream()
-        .filter(property -> isWantedKey.test(normalized(property.key())));
+        .filter(it -> isWantedKey.test(it.normalizedKey()))
+        .map(Setting::property);
   }
 
   public boolean has(String folder, Predicate<String> isWantedKey) {
@@ -100,7 +103,7 @@ public final class ModuleSettings {
     return key.toLowerCase(Locale.ROOT).replaceAll("[-_\\]]", "").replaceAll("\\.?\\[", ".");
   }
 
-  private List<Property> read(String folder) {
+  private List<Setting> read(String folder) {
     SpringApplication application = applicationsByFolder.get(folder);
     return application == null
         ? List.of()
@@ -108,6 +111,7 @@ public final class ModuleSettings {
                 Stream.of(SpringApplication.Activation.NONE),
                 application.profiles().stream().map(SpringApplication.Activation::of))
             .flatMap(active -> application.view(active).settings().stream())
+            .map(it -> new Setting(normalized(it.key()), it))
             .toList();
   }
 

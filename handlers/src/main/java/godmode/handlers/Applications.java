@@ -9,6 +9,7 @@ import godmode.detectors.deploy.common.ReadinessProbe;
 import godmode.detectors.deploy.common.UnitGroups;
 import godmode.detectors.deploy.unit.DeployedUnit;
 import godmode.detectors.deploy.unit.UnitGroup;
+import godmode.formats.GuardedPattern;
 import godmode.formats.ParsedRepository;
 import godmode.formats.RepositoryPath;
 import godmode.handlers.trace.Arguments;
@@ -26,8 +27,12 @@ import java.util.stream.Collectors;
 final class Applications {
 
   /** Matches the entry point of a program in Go, Python or C#, such as {@code package main}. */
-  private static final Pattern PROGRAM =
-      Pattern.compile("(?m)^package main\\b|^if __name__ ==|\\bstatic [\\w<> ]{1,30} Main\\(");
+  private static final GuardedPattern PROGRAM =
+      new GuardedPattern(
+          "(?m)^package main\\b|^if __name__ ==|\\bstatic [\\w<> ]{1,30} Main\\(",
+          "package main",
+          "if __name__",
+          " Main(");
 
   /**
    * Matches the words for a role at the end of a folded name, such as {@code service} in {@code

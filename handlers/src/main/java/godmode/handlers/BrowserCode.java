@@ -4,18 +4,19 @@ import godmode.code.libraries.LibraryNames;
 import godmode.core.assembly.evidence.Handler;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.detectors.app.imports.ImportLines;
+import godmode.formats.GuardedPattern;
 import godmode.formats.ParsedRepository;
 import godmode.handlers.describe.DescribedHandler;
 import godmode.handlers.library.Libraries;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes the timers of a web page, which the container only serves. */
 final class BrowserCode {
 
   /** Matches a member of a browser's globals, such as {@code window.location}. */
-  private static final Pattern MEMBER = Pattern.compile("\\b(?:window|document)\\.\\w+");
+  private static final GuardedPattern MEMBER =
+      new GuardedPattern("\\b(?:window|document)\\.\\w+", "window.", "document.");
 
   private BrowserCode() {}
 

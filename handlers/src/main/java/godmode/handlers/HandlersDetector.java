@@ -62,6 +62,18 @@ public final class HandlersDetector implements Detector {
   /** What one application shows by itself. Applications are analyzed in parallel. */
   private record Analyzed(List<Deployed> deployed, List<Evidence> evidence) {}
 
+  /**
+   * An application while it is analyzed.
+   *
+   * @param out adds evidence about its files to the result
+   */
+  private record Program(
+      Application application,
+      ApplicationSources sources,
+      boolean sharesTrace,
+      EvidenceSink.Scoped out,
+      Analyzed result) {}
+
   @Override
   public String id() {
     return "handlers";
@@ -134,39 +146,67 @@ public final class HandlersDetector implements Detector {
       List<SourceFile> languageFiles,
       ParsedRepository repository,
       TechnologyLookup catalog) {
-    List<Analyzed> results = new ArrayList<>();
-    Walks sharedWalks = null;
-    for (Application application : siblings.programs()) {
-      List<Evidence> evidence = new ArrayList<>();
-      EvidenceSink sink = evidence::add;
-      EvidenceSink.Scoped out = sink.of(id(), application.allOwners().get(0).source());
-      ApplicationSources sources = sources(application, languageFiles, out);
-      // Go programs that differ only in their main packages can reuse one trace of the common code.
-      boolean usesSharedTrace = siblings.canShareTrace(application, sources);
-      if (usesSharedTrace && sharedWalks == null) {
-        sharedWalks = new Walks(Tracer.traceWithout(sources, siblings.mainPaths(application)));
-      }
-      Walks walks =
-          usesSharedTrace && sharedWalks != null
-              ? sharedWalks
-              : new Walks(
-                  sources.analyzed(Trace.class, repository.snapshot().cache(), Tracer::trace));
+    ParallelExecutor threads = ParallelExecutor.onAllCores();
+    List<Program> programs =
+        threads.map(siblings.programs(), it -> open(it, siblings, languageFiles));
+    // Go programs that differ only in their main packages can reuse one trace of the common code.
+    // They come first, because they take longest.
+    List<List<Program>> byTrace = new ArrayList<>();
+    byTrace.add(programs.stream().filter(Program::sharesTrace).toList());
+    programs.stream().filter(it -> !it.sharesTrace()).forEach(it -> byTrace.add(List.of(it)));
+    byTrace.removeIf(List::isEmpty);
+    threads.forEach(
+        byTrace,
+        group -> {
+          Program first = group.get(0);
+          Walks walks =
+              new Walks(
+                  first.sharesTrace()
+                      ? Tracer.traceWithout(
+                          first.sources(), siblings.mainPaths(first.application()))
+                      : first
+                          .sources()
+                          .analyzed(Trace.class, repository.snapshot().cache(), Tracer::trace));
+          group.forEach(it -> complete(it, walks, repository, catalog));
+        });
+    return programs.stream().map(Program::result).toList();
+  }
 
-      Set<String> cutFiles = new HashSet<>();
-      walks.trace().cutRuns().stream()
-          .filter(it -> cutFiles.add(it.file()))
-          .forEach(it -> out.stated(Claim.Unreadable.code(Claim.Unreadable.OVER_BUDGET), it));
-      sources.forEachUnneeded((at, why) -> out.stated(Claim.Unreadable.unneeded(why), at));
-      // A shared trace lacks the values that each main function sets.
-      if (usesSharedTrace) {
-        out.stated(
-            Claim.Unreadable.advisory("its application is too large for all calls to be followed"),
-            SourceLocation.startOf(application.files().get(0).path()));
-      }
-      results.add(
-          new Analyzed(analyze(application, sources, walks, repository, catalog, sink), evidence));
+  private Program open(
+      Application application, SiblingPrograms siblings, List<SourceFile> languageFiles) {
+    Analyzed result = new Analyzed(new ArrayList<>(), new ArrayList<>());
+    EvidenceSink sink = result.evidence()::add;
+    EvidenceSink.Scoped out = sink.of(id(), application.allOwners().get(0).source());
+    ApplicationSources sources = sources(application, languageFiles, out);
+    return new Program(
+        application, sources, siblings.canShareTrace(application, sources), out, result);
+  }
+
+  private void complete(
+      Program program, Walks walks, ParsedRepository repository, TechnologyLookup catalog) {
+    EvidenceSink.Scoped out = program.out();
+    Set<String> cutFiles = new HashSet<>();
+    walks.trace().cutRuns().stream()
+        .filter(it -> cutFiles.add(it.file()))
+        .forEach(it -> out.stated(Claim.Unreadable.code(Claim.Unreadable.OVER_BUDGET), it));
+    program.sources().forEachUnneeded((at, why) -> out.stated(Claim.Unreadable.unneeded(why), at));
+    // A shared trace lacks the values that each main function sets.
+    if (program.sharesTrace()) {
+      out.stated(
+          Claim.Unreadable.advisory("its application is too large for all calls to be followed"),
+          SourceLocation.startOf(program.application().files().get(0).path()));
     }
-    return results;
+    Analyzed result = program.result();
+    result
+        .deployed()
+        .addAll(
+            analyze(
+                program.application(),
+                program.sources(),
+                walks,
+                repository,
+                catalog,
+                result.evidence()::add));
   }
 
   private List<Deployed> analyze(

@@ -36,6 +36,8 @@ final class Roles {
    */
   private static final Pattern STARTS_MORE = Pattern.compile("(?<![&>])&(?!&)|\\.sh\\b");
 
+  private static final Pattern EXTENSION = Pattern.compile("\\.\\w+$");
+
   /** Matches {@code celery}, and scripts such as {@code app/worker.py}. */
   private static final Pattern WORKER_PROGRAM =
       Pattern.compile("celery|(?:.*/)?(?:consumer|worker)\\.py");
@@ -373,7 +375,7 @@ final class Roles {
    * app.main:app}.
    */
   static boolean names(List<String> command, String file) {
-    String stem = RepositoryPath.name(file).replaceFirst("\\.\\w+$", "");
+    String stem = EXTENSION.matcher(RepositoryPath.name(file)).replaceFirst("");
     String folder = RepositoryPath.name(RepositoryPath.folder(file));
     // Compiling the pattern is slow, and most commands have neither name.
     if (command.stream().noneMatch(it -> it.contains(stem) || it.contains(folder))) {

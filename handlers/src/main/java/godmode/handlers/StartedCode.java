@@ -47,6 +47,9 @@ final class StartedCode {
   private final IdentityHashMap<DeployedUnit, List<List<String>>> commandsByUnit =
       new IdentityHashMap<>();
   private final Map<List<List<String>>, Set<String>> startedFilesByCommands = new HashMap<>();
+  private final IdentityHashMap<Runner, String> startsByRunner = new IdentityHashMap<>();
+  private final IdentityHashMap<Runner, List<BuiltContainer>> buildsByRunner =
+      new IdentityHashMap<>();
 
   StartedCode(
       Application application,
@@ -72,6 +75,10 @@ final class StartedCode {
 
   /** What its replicas share. A variable can choose the work, unless it only numbers them. */
   String start(Runner runner) {
+    return startsByRunner.computeIfAbsent(runner, this::findStart);
+  }
+
+  private String findStart(Runner runner) {
     return List.of(
             commands(runner),
             runner.commandLine(),
@@ -87,9 +94,16 @@ final class StartedCode {
   }
 
   private Stream<BuiltContainer> built(Runner runner) {
-    return runner.sources().stream()
-        .limit(1)
-        .flatMap(it -> BuiltContainer.of(new Owner(runner.name(), it), repository).stream());
+    return buildsByRunner
+        .computeIfAbsent(
+            runner,
+            unused ->
+                runner.sources().stream()
+                    .limit(1)
+                    .flatMap(
+                        it -> BuiltContainer.of(new Owner(runner.name(), it), repository).stream())
+                    .toList())
+        .stream();
   }
 
   /** The commands of the containers that are deployed with the runner. */

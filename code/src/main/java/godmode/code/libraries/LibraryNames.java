@@ -133,9 +133,13 @@ public final class LibraryNames {
 
   /** Whether a name as a whole matches one of a list of regular expressions. */
   public boolean matches(String key, String name) {
-    return namePatterns
-        .computeIfAbsent(key, listKey -> NamePattern.of(pattern(listKey).pattern()))
-        .matches(name);
+    // Unlike computeIfAbsent, this takes no lock for a key that shares its bucket.
+    NamePattern compiled = namePatterns.get(key);
+    if (compiled == null) {
+      compiled =
+          namePatterns.computeIfAbsent(key, unused -> NamePattern.of(pattern(key).pattern()));
+    }
+    return compiled.matches(name);
   }
 
   /** Returns a list, which is empty if the file does not have it. */

@@ -21,7 +21,6 @@ import godmode.handlers.trace.Step.Repeat;
 import godmode.handlers.trace.Step.Use;
 import godmode.handlers.trace.Value;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,20 +102,25 @@ final class FailureWalk {
     /**
      * The code handles a service that cannot be reached, but not one that answers with an error.
      */
-    ONLY_UNREACHABLE
+    ONLY_UNREACHABLE;
+
+    @SuppressWarnings("EnumOrdinal") // the bits are never stored
+    private int bit() {
+      return 1 << ordinal();
+    }
   }
 
   /**
    * One way in which the handler can go on.
    *
    * @param error the type that is thrown; empty for the original error
+   * @param marks one bit for each {@link Mark} that is set
    * @param settled what was done with the message; unknown if nothing yet
    * @param at the line that decides the outcome so far
    */
-  record State(
-      Flow flow, String error, Set<Mark> marks, Ending settled, Optional<SourceLocation> at) {
+  record State(Flow flow, String error, int marks, Ending settled, Optional<SourceLocation> at) {
     boolean has(Mark mark) {
-      return marks.contains(mark);
+      return (marks & mark.bit()) != 0;
     }
 
     State with(Flow newFlow) {
@@ -124,15 +128,7 @@ final class FailureWalk {
     }
 
     State marked(Mark mark, boolean isSet) {
-      if (has(mark) == isSet) {
-        return this;
-      }
-      Set<Mark> newMarks = EnumSet.of(mark);
-      newMarks.addAll(marks);
-      if (!isSet) {
-        newMarks.remove(mark);
-      }
-      return new State(flow, error, newMarks, settled, at);
+      return has(mark) == isSet ? this : new State(flow, error, marks ^ mark.bit(), settled, at);
     }
 
     State settledAs(Ending ending, SourceLocation location) {
@@ -192,7 +188,8 @@ final class FailureWalk {
   private List<State> from(Step step, boolean isHandler) {
     if (step == failing) {
       return List.of(
-          new State(Flow.THROWS, /* error= */ "", Set.of(), Ending.UNKNOWN, Optional.empty()));
+          new State(
+              Flow.THROWS, /* error= */ "", /* marks= */ 0, Ending.UNKNOWN, Optional.empty()));
     }
     if (!enclosing.contains(step)) {
       return List.of();
@@ -253,10 +250,6 @@ final class FailureWalk {
   }
 
   private List<State> afterGuard(Guard guard, List<State> states) {
-    // If the guarded code returns a result, what follows the guard runs only after a failure.
-    boolean returns =
-        guard.body().stream()
-            .anyMatch(it -> it instanceof Exit exit && exit.jump() == Jump.RETURN_VALUE);
     List<State> afterClauses = new ArrayList<>();
     for (State state : states) {
       Optional<Clause> clause =
@@ -266,6 +259,10 @@ final class FailureWalk {
       if (clause.isEmpty()) {
         afterClauses.add(state);
       } else {
+        // If the guarded code returns a result, what follows the guard runs only after a failure.
+        boolean returns =
+            guard.body().stream()
+                .anyMatch(it -> it instanceof Exit exit && exit.jump() == Jump.RETURN_VALUE);
         State entered =
             new State(
                     Flow.RUNS,
@@ -329,19 +326,29 @@ final class FailureWalk {
 
   private List<State> run(List<Step> steps, List<State> start) {
     List<State> states = start;
-    for (Step step : steps) {
-      List<State> next = new ArrayList<>(states.size());
-      for (State state : states) {
-        for (State after :
-            state.flow() == Flow.RUNS ? visit(step, state) : List.of(skip(step, state))) {
-          if (next.size() < MAX_STATES && !next.contains(after)) {
-            next.add(after);
-          }
-        }
-      }
-      states = next;
+    for (int i = 0; i < steps.size() && !states.isEmpty(); i++) {
+      states = after(steps.get(i), states);
     }
     return states;
+  }
+
+  private List<State> after(Step step, List<State> states) {
+    List<State> next = new ArrayList<>(0);
+    for (int i = 0; i < states.size(); i++) {
+      State state = states.get(i);
+      List<State> reached =
+          state.flow() == Flow.RUNS ? visit(step, state) : List.of(skip(step, state));
+      // The states that one step reaches are distinct already.
+      if (states.size() == 1 && reached.size() <= MAX_STATES) {
+        return reached;
+      }
+      for (State after : reached) {
+        if (next.size() < MAX_STATES) {
+          addNew(after, next);
+        }
+      }
+    }
+    return next;
   }
 
   private List<State> visit(Step step, State state) {
@@ -543,6 +550,9 @@ final class FailureWalk {
   }
 
   private static List<State> map(List<State> states, UnaryOperator<State> change) {
+    if (states.size() == 1) {
+      return List.of(change.apply(states.get(0)));
+    }
     List<State> changed = new ArrayList<>(states.size());
     for (State state : states) {
       addNew(change.apply(state), changed);

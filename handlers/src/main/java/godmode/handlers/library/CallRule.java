@@ -1,6 +1,7 @@
 package godmode.handlers.library;
 
 import godmode.code.libraries.LibraryNames;
+import godmode.code.libraries.NamePattern;
 import godmode.code.libraries.Provenance;
 import godmode.core.facts.vocabulary.EnumSpelling;
 import java.util.LinkedHashMap;
@@ -35,7 +36,7 @@ import java.util.regex.Pattern;
  */
 public record CallRule(
     Pattern name,
-    Pattern on,
+    NamePattern on,
     boolean isOverride,
     boolean isDistinct,
     Map<String, Pattern> when,
@@ -52,6 +53,7 @@ public record CallRule(
     Optional<Pattern> registeredBy,
     List<String> failuresIn) {
   private static final Pattern ANY = Pattern.compile(".*");
+  private static final NamePattern ANY_TYPE = NamePattern.of(".*");
 
   /** Finds the names of the groups in a regular expression. */
   private static final Pattern GROUP = Pattern.compile("\\(\\?<(\\w+)>");
@@ -60,7 +62,7 @@ public record CallRule(
   public static final CallRule NONE =
       new CallRule(
           ANY,
-          ANY,
+          ANY_TYPE,
           false,
           false,
           Map.of(),
@@ -86,7 +88,7 @@ public record CallRule(
     boolean isOverride = !entry.any("overrides").isEmpty();
     return new CallRule(
         Pattern.compile(entry.one(isOverride ? "overrides" : "name")),
-        Entries.text(entry, "on").map(Pattern::compile).orElse(ANY),
+        Entries.text(entry, "on").map(NamePattern::of).orElse(ANY_TYPE),
         isOverride,
         Entries.isSet(entry, "distinct"),
         Entries.patterns(entry, "when"),

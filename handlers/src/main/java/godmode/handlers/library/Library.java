@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class Library {
   private final LibraryNames entry;
   private final Optional<LibraryNames> limitsEntry;
+  private final String target;
+
   private @Nullable List<LimitRule> limits;
   private @Nullable List<CallRule> calls;
   private @Nullable List<FileRule> files;
@@ -25,6 +27,7 @@ public final class Library {
   Library(LibraryNames entry, Optional<LibraryNames> limitsEntry) {
     this.entry = entry;
     this.limitsEntry = limitsEntry;
+    this.target = Entries.text(entry, "target").orElse("");
   }
 
   public String name() {
@@ -50,7 +53,7 @@ public final class Library {
 
   /** The id of a product or a type of component; empty if it talks to nothing. */
   public String target() {
-    return Entries.text(entry, "target").orElse("");
+    return target;
   }
 
   /** The product for each value of the argument {@code transport}, which overrides the target. */

@@ -87,11 +87,18 @@ public final class ApplicationSources implements Sources {
   /** Kept apart, so that generated mocks do not make the name of a method too common. */
   private final Map<String, List<SourceFile>> skippedByMethod = new HashMap<>();
 
-  /** Caches {@link #declaring} by the path of the asking file and the name. */
-  private final Map<Map.Entry<String, String>, List<FileTree>> declaringFiles = new HashMap<>();
+  /**
+   * A question of the tracer, which asks the same ones very often.
+   *
+   * @param path the file that asks
+   * @param module empty if the name needs no import
+   */
+  private record Lookup(String path, String module, String name) {}
 
-  /** Caches {@link #imported} by the path of the importing file, the module and the name. */
-  private final Map<List<String>, List<FileTree>> importedFiles = new HashMap<>();
+  private final Map<Lookup, List<FileTree>> declaringFiles = new HashMap<>();
+  private final Map<Lookup, List<FileTree>> importedFiles = new HashMap<>();
+  private final Map<Lookup, List<FileTree>> openlyImportedFiles = new HashMap<>();
+  private final Map<Lookup, Boolean> ownModules = new HashMap<>();
 
   /** The reachable files that were asked for, and could not be read completely. */
   private final List<FileTree> filesWithGaps = new ArrayList<>();
@@ -351,16 +358,20 @@ public final class ApplicationSources implements Sources {
    */
   @Override
   public boolean isOwn(FileTree from, String module) {
-    return files
-        .file(from.path())
-        .filter(file -> !resolve(file, module).isEmpty() || resolver.isBareFolder(file, module))
-        .isPresent();
+    return ownModules.computeIfAbsent(
+        new Lookup(from.path(), module, /* name= */ ""),
+        unused ->
+            files
+                .file(from.path())
+                .filter(
+                    file -> !resolve(file, module).isEmpty() || resolver.isBareFolder(file, module))
+                .isPresent());
   }
 
   @Override
   public List<FileTree> imported(FileTree from, String module, String name) {
     return importedFiles.computeIfAbsent(
-        List.of(from.path(), module, name), key -> findImported(from, module, name));
+        new Lookup(from.path(), module, name), unused -> findImported(from, module, name));
   }
 
   private List<FileTree> findImported(FileTree from, String module, String name) {
@@ -380,6 +391,11 @@ public final class ApplicationSources implements Sources {
     if (language == Language.GO || language == Language.CSHARP) {
       return imported(from, module, name);
     }
+    return openlyImportedFiles.computeIfAbsent(
+        new Lookup(from.path(), module, name), unused -> findOpenlyImported(from, module, name));
+  }
+
+  private List<FileTree> findOpenlyImported(FileTree from, String module, String name) {
     return parse(
         files.file(from.path()).stream()
             .flatMap(file -> resolve(file, module).stream())
@@ -394,7 +410,7 @@ public final class ApplicationSources implements Sources {
   public List<FileTree> declaring(FileTree from, String name) {
     return language == Language.GO || language == Language.CSHARP
         ? declaringFiles.computeIfAbsent(
-            Map.entry(from.path(), name), key -> findDeclaring(from, name))
+            new Lookup(from.path(), /* module= */ "", name), unused -> findDeclaring(from, name))
         : List.of();
   }
 
@@ -430,15 +446,17 @@ public final class ApplicationSources implements Sources {
 
   @Override
   public boolean mayHideMethod(String name) {
-    return filesWithGaps.stream()
-            .anyMatch(
-                it ->
-                    it.mayHide(name)
-                        && files
-                            .file(it.path())
-                            .filter(file -> files.declaredNames(file).methods().contains(name))
-                            .isPresent())
-        || (!skipped.isEmpty() && !parse(lookUp(skippedByMethod, name).stream()).isEmpty());
+    for (FileTree tree : filesWithGaps) {
+      if (tree.mayHide(name)
+          && files
+              .file(tree.path())
+              .filter(it -> files.declaredNames(it).methods().contains(name))
+              .isPresent()) {
+        return true;
+      }
+    }
+    List<SourceFile> declaring = skipped.isEmpty() ? List.of() : lookUp(skippedByMethod, name);
+    return !declaring.isEmpty() && !parse(declaring.stream()).isEmpty();
   }
 
   @Override
@@ -490,6 +508,7 @@ public final class ApplicationSources implements Sources {
   private List<SourceFile> lookUp(Map<String, List<SourceFile>> index, String name) {
     if (!hasIndexedNames) {
       hasIndexedNames = true;
+      files.scanNames(List.copyOf(reachable.values()));
       for (SourceFile file : reachable.values()) {
         DeclaredNames names = files.declaredNames(file);
         names.topLevel().forEach(declared -> add(filesByName, declared, file));

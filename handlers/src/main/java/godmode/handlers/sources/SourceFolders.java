@@ -1,6 +1,7 @@
 package godmode.handlers.sources;
 
 import godmode.core.assembly.evidence.SourceFile;
+import godmode.formats.ParallelExecutor;
 import godmode.formats.RepositoryPath;
 import godmode.handlers.tree.Language;
 import java.util.ArrayDeque;
@@ -80,6 +81,15 @@ final class SourceFolders {
     return outlines.computeIfAbsent(file.path(), path -> FileOutline.of(language, file));
   }
 
+  /** Prepares {@link #declaredNames} for many files, on all cores. */
+  void scanNames(List<SourceFile> files) {
+    List<DeclaredNames> names =
+        ParallelExecutor.onAllCores().mapMany(files, it -> DeclaredNames.of(language, it));
+    for (int i = 0; i < files.size(); i++) {
+      declaredNames.put(files.get(i).path(), names.get(i));
+    }
+  }
+
   DeclaredNames declaredNames(SourceFile file) {
     return declaredNames.computeIfAbsent(file.path(), path -> DeclaredNames.of(language, file));
   }
@@ -96,8 +106,15 @@ final class SourceFolders {
 
   /** A path relative to a folder. One that leaves the repository starts with {@code ..}. */
   static String join(String folder, String relative) {
+    String joined =
+        folder.isEmpty() || relative.isEmpty() ? folder + relative : folder + "/" + relative;
+    // Most paths have no segment that is empty or starts with a dot.
+    String enclosed = "/" + joined + "/";
+    if (!enclosed.contains("/.") && !enclosed.contains("//")) {
+      return joined;
+    }
     Deque<String> segments = new ArrayDeque<>();
-    for (String segment : (folder + "/" + relative).split("/", -1)) {
+    for (String segment : joined.split("/", -1)) {
       // ".." cancels the folder before it; without such a folder it stays in the path.
       if (segment.equals("..") && !segments.isEmpty() && !segments.getLast().equals("..")) {
         segments.removeLast();

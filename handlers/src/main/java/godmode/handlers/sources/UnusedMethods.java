@@ -1,6 +1,7 @@
 package godmode.handlers.sources;
 
 import godmode.core.assembly.evidence.SourceFile;
+import godmode.formats.ParallelExecutor;
 import godmode.handlers.library.Libraries;
 import godmode.handlers.syntax.Parser;
 import godmode.handlers.tree.Expression;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,8 +186,10 @@ final class UnusedMethods {
 
   private List<SourceFile> filesWith(String word) {
     if (filesByWord.isEmpty()) {
+      Iterator<ExportedWords> scanned =
+          ParallelExecutor.onAllCores().mapMany(List.copyOf(files), ExportedWords::of).iterator();
       for (SourceFile file : files) {
-        for (String written : ExportedWords.of(file).words()) {
+        for (String written : scanned.next().words()) {
           filesByWord.computeIfAbsent(written, key -> new ArrayList<>(1)).add(file);
         }
       }

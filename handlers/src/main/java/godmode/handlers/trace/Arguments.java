@@ -67,15 +67,16 @@ public final class Arguments {
 
   /** A name without case and separators. */
   public static String fold(String name) {
-    StringBuilder folded = new StringBuilder(name.length());
+    char[] folded = new char[name.length()];
+    int length = 0;
     for (int i = 0; i < name.length(); i++) {
       char character = name.charAt(i);
       switch (character) {
         case '.', '_', ':', '*', '-' -> {}
-        default -> folded.append(Character.toLowerCase(character));
+        default -> folded[length++] = Character.toLowerCase(character);
       }
     }
-    return folded.toString();
+    return new String(folded, 0, length);
   }
 
   /** The nearest argument of a name. */

@@ -19,6 +19,11 @@ final class Branches {
   static final class Branch {
     private final List<Write> writes = new ArrayList<>(0);
     private final List<Value> createdObjects = new ArrayList<>(0);
+    private final @Nullable Branch outer;
+
+    private Branch(@Nullable Branch outer) {
+      this.outer = outer;
+    }
   }
 
   /**
@@ -30,20 +35,20 @@ final class Branches {
    */
   private record Write(Object owner, String name, Value value, Runnable markConditional) {}
 
-  Branch follow(Runnable code) {
-    Branch branch = new Branch();
-    within(branch, code);
-    return branch;
+  /** Starts a branch. It must be followed by {@link #leave}. */
+  Branch enter() {
+    current = new Branch(current);
+    return current;
+  }
+
+  void leave(Branch branch) {
+    current = branch.outer;
   }
 
   /** Follows code that runs whichever branch has led to it, such as the top of an imported file. */
   void followOutside(Runnable code) {
-    within(null, code);
-  }
-
-  private void within(@Nullable Branch branch, Runnable code) {
     Branch outer = current;
-    current = branch;
+    current = null;
     code.run();
     current = outer;
   }
@@ -119,7 +124,7 @@ final class Branches {
         }
       }
     }
-    if (current != null) {
+    if (current != null && !branch.createdObjects.isEmpty()) {
       current.createdObjects.addAll(branch.createdObjects);
     }
   }

@@ -68,7 +68,7 @@ final class Calls {
               receiver, site(call, Parts.lastName(member.object()), frame, use, extraArguments));
     }
     // The translator writes C#'s typeof(Order) as a call with a type argument.
-    if (call.callee().equals(new Name("typeof")) && !call.types().isEmpty()) {
+    if (!call.types().isEmpty() && call.callee().equals(new Name("typeof"))) {
       return tracer.reflection.type(call.types().get(0), frame);
     }
     // C# calls its own methods without "this".
@@ -92,7 +92,7 @@ final class Calls {
         || tracer.members.isOwnMember(frame.self, name)
         || (Values.choices(frame.self).get(0) instanceof Instance instance
             && tracer.types.libraryBases(instance.type).stream()
-                .anyMatch(it -> LibraryCalls.describes(it, name)));
+                .anyMatch(it -> tracer.libraryCalls.describes(it, name)));
   }
 
   private CallSite site(
@@ -107,7 +107,7 @@ final class Calls {
         receiverName,
         arguments,
         steps,
-        call.types().stream().findFirst(),
+        call.types().isEmpty() ? Optional.empty() : Optional.of(call.types().get(0)),
         frame,
         use,
         frame.at(call.line()));
@@ -215,7 +215,7 @@ final class Calls {
       return direct(tracer.members.read(object, site.name()), site);
     }
     for (LibraryObject base : tracer.types.libraryBases(type)) {
-      if (LibraryCalls.describes(base, site.name())) {
+      if (tracer.libraryCalls.describes(base, site.name())) {
         // Go sets an embedded value like a field that is named after its type.
         Value embedded =
             tracer.language == Language.GO ? tracer.members.read(object, base.type()) : base;

@@ -262,7 +262,7 @@ final class Decorators {
         }
       } else if (callee instanceof LibraryObject libraryDecorator
           // A library's decorator counts only if there is a rule for its name.
-          && LibraryCalls.describes(
+          && tracer.libraryCalls.describes(
               libraryDecorator.parent().orElse(libraryDecorator), libraryDecorator.type())
           && tracer.calls.evaluate(call, frame, ResultUse.USED, arguments)
               instanceof LibraryObject result) {

@@ -113,8 +113,11 @@ final class Expressions {
     if (expression instanceof Not not) {
       return negation(evaluate(not.operand(), frame));
     }
-    return Values.unknownFrom(
-        ((Opaque) expression).parts().stream().map(it -> evaluate(it, frame)).toList());
+    List<Value> parts = new ArrayList<>();
+    for (Expression part : ((Opaque) expression).parts()) {
+      parts.add(evaluate(part, frame));
+    }
+    return Values.unknownFrom(parts);
   }
 
   /** Evaluates two operands of which only one runs. */

@@ -42,7 +42,7 @@ record FileRoutes(Tracer tracer) {
           }
           String path = PARAMETER.matcher(GROUP.matcher(folders).replaceAll("")).replaceAll("{$1}");
           Scope scope = tracer.names.load(file);
-          List.copyOf(scope.variables.keySet()).stream()
+          scope.variables.names().stream()
               .filter(rule.export().name().asMatchPredicate())
               .forEach(name -> register(library, rule.export(), path, name, scope));
           // Pages are not followed. Without this route, the others would pass for the whole site.

@@ -65,16 +65,14 @@ final class LibraryCalls {
   }
 
   static List<Binding> bindings(Map<String, String> texts, SourceLocation at) {
-    return texts.entrySet().stream()
-        .map(it -> new Binding(it.getKey(), new Value.Text(it.getValue()), at))
-        .toList();
+    List<Binding> bindings = new ArrayList<>();
+    texts.forEach((name, text) -> bindings.add(new Binding(name, new Value.Text(text), at)));
+    return bindings;
   }
 
   /** Whether the library has a rule for calling this method on the value. */
-  static boolean describes(LibraryObject receiver, String name) {
-    return receiver.library().calls().stream()
-        .anyMatch(
-            it -> !it.isOverride() && it.name().matcher(name).matches() && isOn(it, receiver));
+  boolean describes(LibraryObject receiver, String name) {
+    return matcher.named(receiver.library(), name).stream().anyMatch(it -> isOn(it, receiver));
   }
 
   /** The rule for a method with which the application overrides one of a library's class. */
@@ -85,12 +83,12 @@ final class LibraryCalls {
   }
 
   private static boolean isOn(CallRule rule, LibraryObject receiver) {
-    return rule.on().matcher(receiver.type()).matches()
+    return rule.on().matches(receiver.type())
         // The value of a default import is the module's constant member "default", which stands for
         // the module itself.
         || (receiver.isConstant()
             && receiver.type().equals(FileTree.DEFAULT)
-            && rule.on().matcher(LibraryObject.MODULE).matches());
+            && rule.on().matches(LibraryObject.MODULE));
   }
 
   /** The values that a library gives to the function of a call. */

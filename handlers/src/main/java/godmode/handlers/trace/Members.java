@@ -139,7 +139,7 @@ final class Members {
     // A field that is still unset may be assigned by a method that has not run yet. The fields of a
     // received message come from its sender instead.
     if (!instance.isFromMessage && isUnset(instance.fields.getOrDefault(name, Value.UNKNOWN))) {
-      tracer.ownCalls.runSetters(name, () -> methodsOf(instance.type, self));
+      tracer.ownCalls.runSetters(settersOf(instance.type, name, self));
     }
     Value value = instance.fields.getOrDefault(name, Value.UNKNOWN);
     // A member that the application neither declares nor sets may come from a base class in a
@@ -156,13 +156,14 @@ final class Members {
         : instance.isFromMessage && value instanceof Value.Text ? unknown : value;
   }
 
-  private List<Closure> methodsOf(OwnType type, Value self) {
-    List<Closure> methods = new ArrayList<>();
+  private List<Closure> settersOf(OwnType type, String name, Value self) {
+    List<Closure> setters = new ArrayList<>(0);
     for (OwnType declaring : tracer.types.hierarchy(type)) {
-      methods.addAll(declaring.methods());
+      for (Closure setter : declaring.setters(name, tracer.ownCalls)) {
+        setters.add(setter.on(self));
+      }
     }
-    methods.replaceAll(it -> it.on(self));
-    return methods;
+    return setters;
   }
 
   private Value inherited(Instance instance, String name) {

@@ -4,6 +4,7 @@ import godmode.handlers.library.Libraries;
 import godmode.handlers.library.Library;
 import godmode.handlers.tree.Expression;
 import godmode.handlers.tree.FileTree;
+import godmode.handlers.tree.Gap;
 import godmode.handlers.tree.Language;
 import godmode.handlers.tree.Sources;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class Names {
   private final Map<String, Scope> scopesByFile = new LinkedHashMap<>();
   private final Map<String, Optional<LibraryObject>> libraryModulesByName = new HashMap<>();
   private final Map<Library, LibraryObject> modulesByLibrary = new HashMap<>();
+  private final Map<String, Library> librariesByGlobal = new HashMap<>();
 
   /**
    * For a file and a variable, how many variables the file had when the functions that set the
@@ -39,6 +41,9 @@ final class Names {
     this.sources = sources;
     this.libraries = Libraries.of(sources.language());
     this.usableLibraries = libraries.usableWith(sources.importedModules());
+    for (Library library : usableLibraries) {
+      library.globals().forEach(name -> librariesByGlobal.putIfAbsent(name, library));
+    }
   }
 
   /** The libraries that some file of the application imports, or that need no import. */
@@ -65,7 +70,7 @@ final class Names {
   /** The functions and methods that a file declares at its top level. */
   List<Closure> functionsOf(Scope file) {
     List<Closure> functions = new ArrayList<>();
-    for (Value value : List.copyOf(file.variables.values())) {
+    for (Value value : file.variables.values()) {
       (value instanceof OwnType type ? type.methods() : Values.functionsIn(value))
           .stream().filter(it -> it.scope.top() == file).forEach(functions::add);
     }
@@ -113,8 +118,17 @@ final class Names {
 
   /** Whether a name without a declaration may have one in code that was not read. */
   private boolean mayBeHidden(String name, FileTree file) {
-    return file.gaps().stream().anyMatch(it -> it.headWords().contains(name))
-        || sources.declaring(file, name).stream().anyMatch(it -> it.mayHide(name));
+    for (Gap gap : file.gaps()) {
+      if (gap.headWords().contains(name)) {
+        return true;
+      }
+    }
+    for (FileTree other : sources.declaring(file, name)) {
+      if (other.mayHide(name)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   void write(String name, Value value, boolean isDeclaration, Frame frame, int line) {
@@ -129,10 +143,8 @@ final class Names {
     Scope declaringFile = declaring == null ? fileDeclaring(frame.scope.top(), name) : declaring;
     Scope scope = declaringFile == null ? frame.scope.top() : declaringFile;
     // Nothing says when another function sets a variable, so its earlier value can still hold.
-    scope.variables.merge(
-        name,
-        value,
-        (earlier, assigned) -> scope == frame.scope ? assigned : Values.merge(earlier, assigned));
+    Value earlier = scope == frame.scope ? null : scope.variables.get(name);
+    scope.variables.put(name, earlier == null ? value : Values.merge(earlier, value));
     // A scope without a parent is the top level of a file. Only its own code can be under a
     // top-level condition.
     if (scope.parent == null) {
@@ -144,20 +156,35 @@ final class Names {
   }
 
   private Value variable(Scope scope, String name) {
-    Value value = scope.variables.getOrDefault(name, Value.UNKNOWN);
+    Value value = scope.variables.get(name);
+    if (value == null) {
+      runSetters(scope, name);
+      return scope.variables.getOrDefault(
+          name, scope.file.mayHide(name) ? Value.UNREAD : Value.UNKNOWN);
+    }
     if (value instanceof Value.Imported imported) {
       // An import is resolved on first use. It is unknown meanwhile, so that a cycle ends.
       scope.variables.put(name, Value.UNKNOWN);
       scope.variables.put(
           name,
           tracer.expressions.evaluate(imported.expression(), Frame.outside(scope, Value.UNKNOWN)));
-    } else if (scope.parent == null && Members.isUnset(value) && mayHaveNewSetters(scope, name)) {
-      // A global without a value may be set by a function, such as an init() that nothing has
-      // called yet.
-      tracer.ownCalls.runSetters(name, () -> functionsOf(scope));
+    } else if (scope.parent == null && Members.isUnset(value)) {
+      runSetters(scope, name);
+    } else {
+      return value;
     }
-    return scope.variables.getOrDefault(
-        name, scope.file.mayHide(name) ? Value.UNREAD : Value.UNKNOWN);
+    return scope.variables.getOrDefault(name, Value.UNKNOWN);
+  }
+
+  /**
+   * A global without a value may be set by a function, such as an init() that nothing has called
+   * yet.
+   */
+  private void runSetters(Scope scope, String name) {
+    if (scope.parent == null && mayHaveNewSetters(scope, name)) {
+      tracer.ownCalls.runSetters(
+          functionsOf(scope).stream().filter(it -> tracer.ownCalls.mayYetSet(it, name)).toList());
+    }
   }
 
   /** Whether the file has gained variables, and so perhaps functions, since the last search. */
@@ -171,7 +198,7 @@ final class Names {
   private @Nullable Scope fileDeclaring(Scope from, String name) {
     for (FileTree file : sources.declaring(from.file, name)) {
       Scope scope = load(file);
-      if (scope.variables.containsKey(name)) {
+      if (scope.variables.has(name)) {
         return scope;
       }
     }
@@ -183,9 +210,7 @@ final class Names {
       for (FileTree file : sources.openlyImported(from.file, module, name)) {
         Scope scope = load(file);
         Scope declaring =
-            scope.variables.containsKey(name)
-                ? scope
-                : openlyImported(scope, name, remainingHops - 1);
+            scope.variables.has(name) ? scope : openlyImported(scope, name, remainingHops - 1);
         if (declaring == null && file.mayHide(name)) {
           return scope;
         }
@@ -199,12 +224,8 @@ final class Names {
 
   /** A name that a library provides without an import, such as {@code fetch}. */
   private Value global(String name) {
-    for (Library library : usableLibraries) {
-      if (library.globals().contains(name)) {
-        return tracer.libraryCalls.member(moduleOf(library), name);
-      }
-    }
-    return Value.UNKNOWN;
+    Library library = librariesByGlobal.get(name);
+    return library == null ? Value.UNKNOWN : tracer.libraryCalls.member(moduleOf(library), name);
   }
 
   Value module(String name, Scope importer) {
@@ -228,18 +249,18 @@ final class Names {
       // In JavaScript, module.exports = {…} and a default export hold the exported names as
       // members.
       boolean hasDefault =
-          tracer.language == Language.JAVASCRIPT && scope.variables.containsKey(FileTree.DEFAULT);
+          tracer.language == Language.JAVASCRIPT && scope.variables.has(FileTree.DEFAULT);
       Value memberOfDefault =
           hasDefault && !name.equals(FileTree.DEFAULT)
               ? tracer.members.read(variable(scope, FileTree.DEFAULT), name)
               : Value.UNKNOWN;
       // With module.exports = router, the library's own members must not hide the file's names.
       if (!(memberOfDefault instanceof Value.Unknown)
-          && !(memberOfDefault instanceof LibraryObject && scope.variables.containsKey(name))) {
+          && !(memberOfDefault instanceof LibraryObject && scope.variables.has(name))) {
         return memberOfDefault;
       }
       Scope declaring =
-          scope.variables.containsKey(name) ? scope : openlyImported(scope, name, MAX_EXPORT_HOPS);
+          scope.variables.has(name) ? scope : openlyImported(scope, name, MAX_EXPORT_HOPS);
       Value value = declaring == null ? Value.UNKNOWN : variable(declaring, name);
       mayBeHidden |=
           Values.isUnread(value) || Values.isUnread(memberOfDefault) || file.mayHide(name);

@@ -102,12 +102,14 @@ final class OpaqueCalls {
    * called code will use it.
    */
   private static boolean getsClient(CallSite site) {
-    return site.arguments().stream()
-        .anyMatch(
-            argument ->
-                argument.value() instanceof LibraryObject client
-                    && !client.library().target().isEmpty()
-                    && Libraries.words().matches("collaborators", client.type()));
+    for (Binding argument : site.arguments()) {
+      if (argument.value() instanceof LibraryObject client
+          && !client.library().target().isEmpty()
+          && Libraries.words().matches("collaborators", client.type())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -149,25 +151,22 @@ final class OpaqueCalls {
 
   /** A call of a function of a module that is neither the application's nor described. */
   Value callOfModule(CallSite site) {
-    // In Go, a struct of a generated package is made like a call with named arguments.
-    boolean isStruct =
-        tracer.language == Language.GO
-            && !site.arguments().isEmpty()
-            && site.arguments().stream().noneMatch(Binding::isPositional)
-            && site.functions().isEmpty();
-    return tracer
-        .libraryCalls
-        .distinct(site)
-        .orElseGet(
-            () -> {
-              // Building a struct does no work, even if its package is named like a collaborator.
-              if (isStruct && isCollaborator(site)) {
-                return Values.unknownFrom(Values.of(site.arguments()));
-              }
-              Value result = recordUnknownCall(Value.UNKNOWN, site);
-              noteUnknown(site);
-              return result;
-            });
+    Optional<Value> described = tracer.libraryCalls.distinct(site);
+    if (described.isPresent()) {
+      return described.get();
+    }
+    // In Go, a struct of a generated package is made like a call with named arguments. Building it
+    // does no work, even if its package is named like a collaborator.
+    if (tracer.language == Language.GO
+        && isCollaborator(site)
+        && !site.arguments().isEmpty()
+        && site.arguments().stream().noneMatch(Binding::isPositional)
+        && site.functions().isEmpty()) {
+      return Values.unknownFrom(Values.of(site.arguments()));
+    }
+    Value result = recordUnknownCall(Value.UNKNOWN, site);
+    noteUnknown(site);
+    return result;
   }
 
   /** The application's classes that a call can mean. */
@@ -267,7 +266,7 @@ final class OpaqueCalls {
               .withMethod(method, it -> Arguments.fold(it).contains(Arguments.fold(partOfName)))
               .stream()
               .map(tracer.names::load)
-              .flatMap(file -> List.copyOf(file.variables.values()).stream())
+              .flatMap(file -> file.variables.values().stream())
               .filter(OwnType.class::isInstance)
               .map(OwnType.class::cast)
               .filter(it -> !it.methods(method).isEmpty())
@@ -348,14 +347,15 @@ final class OpaqueCalls {
             : Values.unknownFrom(List.of(receiver));
     // Nobody waits for the function of forEach, even if it is asynchronous.
     ResultUse use = site.name().equals("forEach") ? ResultUse.DISCARDED : ResultUse.USED;
-    functions.forEach(
-        function ->
-            tracer.ownCalls.invoke(function, List.of(new Binding("", element, site.at())), use));
+    for (Closure function : functions) {
+      tracer.ownCalls.invoke(function, List.of(new Binding("", element, site.at())), use);
+    }
+    boolean isFromMessage = getsMessage || Values.isFromMessage(receiver);
     Value result =
-        new Value.Unknown(
-            getsMessage || Values.isFromMessage(receiver),
-            functions.stream().limit(MAX_WRAPPED_FUNCTIONS).toList(),
-            isUnread);
+        functions.isEmpty() && !isFromMessage && !isUnread
+            ? Value.UNKNOWN
+            : new Value.Unknown(
+                isFromMessage, functions.stream().limit(MAX_WRAPPED_FUNCTIONS).toList(), isUnread);
     return tracer.types.refine(result, site.type(), site.frame().scope);
   }
 
@@ -394,12 +394,19 @@ final class OpaqueCalls {
         Libraries.words().matches("refusals", site.name())
             && !site.arguments().isEmpty()
             && !Values.isEmpty(site.arguments().get(0).value());
-    boolean hasFailureStatus =
-        !WAITING_METHOD.matches(site.name())
-            && site.arguments().stream().anyMatch(it -> isFailureStatus(it.value()));
+    boolean hasFailureStatus = hasFailureStatus(site) && !WAITING_METHOD.matches(site.name());
     if (passesError || hasFailureStatus) {
       tracer.recorder.add(new Refusal());
     }
+  }
+
+  private static boolean hasFailureStatus(CallSite site) {
+    for (Binding argument : site.arguments()) {
+      if (isFailureStatus(argument.value())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether a result has an error's status, or a field for an error. */

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows calls into the application's own functions. */
@@ -68,6 +67,10 @@ final class OwnCalls {
 
     /** The transaction that surrounds each of its calls, if any. */
     @Nullable LibraryObject transaction;
+
+    boolean hasRun() {
+      return wasReached || wasRunAsSetter;
+    }
   }
 
   OwnCalls(Tracer tracer) {
@@ -111,14 +114,23 @@ final class OwnCalls {
             lambda.typeName);
   }
 
-  /** Follows the functions that set a field or an outer variable, unless they have run. */
-  void runSetters(String name, Supplier<List<Closure>> candidates) {
-    for (Closure function : candidates.get()) {
+  /** Whether a function that has not run assigns a field or an outer variable. */
+  boolean mayYetSet(Closure function, String name) {
+    History history = history(function);
+    if (history.hasRun()) {
+      return false;
+    }
+    if (history.assignedNames == null) {
+      history.assignedNames = CodeFacts.assignedIn(function.function);
+    }
+    return history.assignedNames.contains(name);
+  }
+
+  /** Follows functions for the values that they set, unless they have run. */
+  void runSetters(List<Closure> setters) {
+    for (Closure function : setters) {
       History history = history(function);
-      if (history.assignedNames == null) {
-        history.assignedNames = CodeFacts.assignedIn(function.function);
-      }
-      if (!history.wasReached && !history.wasRunAsSetter && history.assignedNames.contains(name)) {
+      if (!history.hasRun()) {
         history.wasRunAsSetter = true;
         tracer.quietly(function.at(), () -> invoke(function, List.of(), ResultUse.AWAITED));
       }
@@ -206,7 +218,7 @@ final class OwnCalls {
     long effortBefore = recorder.effort();
     SourceLocation unfollowedBefore = recorder.unfollowed;
     recorder.unfollowed = null;
-    List<Step> steps = recorder.record(() -> runBody(function, arguments, frame));
+    List<Step> steps = recorder.record(() -> runBody(function, arguments, frame, history));
     history.unfollowedCall = recorder.unfollowed;
     // What the caller had already noted takes precedence over the calls in this function.
     if (unfollowedBefore != null) {
@@ -234,14 +246,17 @@ final class OwnCalls {
     return tracer.types.refine(result, function.function.result(), function.scope);
   }
 
-  private void runBody(Closure function, List<Binding> arguments, Frame frame) {
+  private void runBody(Closure function, List<Binding> arguments, Frame frame, History history) {
     bind(function.function.parameters(), arguments, frame);
-    Runnable body = () -> tracer.statements.runBody(function.function.body(), frame);
-    LibraryObject transaction = history(function).transaction;
-    if (transaction == null) {
-      body.run();
+    List<Statement> body = function.function.body();
+    if (history.transaction == null) {
+      tracer.statements.runBody(body, frame);
     } else {
-      tracer.libraryCalls.within(transaction, frame.function, function.at(), body);
+      tracer.libraryCalls.within(
+          history.transaction,
+          frame.function,
+          function.at(),
+          () -> tracer.statements.runBody(body, frame));
     }
   }
 

@@ -29,6 +29,9 @@ public final class OwnType implements Value {
   /** How many parts are in {@code methodsByName}. Parts can be added after a look-up. */
   private int indexedPartCount;
 
+  /** The methods that assign each field, as far as they had not run when it was first asked for. */
+  private final Map<String, List<Closure>> settersByField = new HashMap<>();
+
   private record Method(FunctionTree tree, Scope scope) {}
 
   /** A declaration, and the variables that it sees. */
@@ -36,6 +39,17 @@ public final class OwnType implements Value {
 
   OwnType(String name) {
     this.name = name;
+  }
+
+  void add(Part part) {
+    parts.add(part);
+    settersByField.clear();
+  }
+
+  /** Its own methods that assign a field. Those that have run may be missing. */
+  List<Closure> setters(String field, OwnCalls calls) {
+    return settersByField.computeIfAbsent(
+        field, unused -> methods().stream().filter(it -> calls.mayYetSet(it, field)).toList());
   }
 
   /** Whether it has no methods besides constructors. */

@@ -90,7 +90,9 @@ final class Recorder {
   }
 
   void addAll(List<Step> recorded) {
-    steps.addAll(recorded);
+    if (!recorded.isEmpty()) {
+      steps.addAll(recorded);
+    }
   }
 
   /** The steps of some code, which are not yet added anywhere. */

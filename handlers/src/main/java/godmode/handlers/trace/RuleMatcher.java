@@ -4,7 +4,6 @@ import godmode.handlers.library.Action;
 import godmode.handlers.library.CallRule;
 import godmode.handlers.library.Libraries;
 import godmode.handlers.library.Library;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +94,7 @@ final class RuleMatcher {
   /** Names the arguments as the rule does, and adds the derived ones that rules can test. */
   private List<Binding> nameArguments(CallRule rule, String name, CallSite site) {
     List<Binding> namedArguments =
-        new ArrayList<>(LibraryCalls.bindings(CallRule.groups(rule.name(), name), site.at()));
+        LibraryCalls.bindings(CallRule.groups(rule.name(), name), site.at());
     List<Binding> passed = site.arguments();
     int position = 0;
     for (int i = 0; i < passed.size(); i++) {

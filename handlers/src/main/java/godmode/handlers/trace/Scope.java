@@ -15,7 +15,7 @@ public final class Scope {
   /** The enclosing scope; null at the top level of a file. */
   final @Nullable Scope parent;
 
-  final Map<String, Value> variables = new LinkedHashMap<>();
+  final Variables variables = new Variables();
 
   /** For the top level: the line at which each variable was last set. */
   final Map<String, Integer> lines = new LinkedHashMap<>(0);
@@ -31,7 +31,7 @@ public final class Scope {
   /** This scope or the nearest around it that has a variable. */
   @Nullable Scope declaring(String name) {
     Scope scope = this;
-    while (scope != null && !scope.variables.containsKey(name)) {
+    while (scope != null && !scope.variables.has(name)) {
       scope = scope.parent;
     }
     return scope;

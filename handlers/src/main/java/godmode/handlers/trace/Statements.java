@@ -29,13 +29,9 @@ import godmode.handlers.tree.Statement.Throw;
 import godmode.handlers.tree.Statement.Try;
 import godmode.handlers.tree.Statement.Using;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** Follows statements, and records their structure as steps. */
 final class Statements {
@@ -45,6 +41,7 @@ final class Statements {
   private final IdentityHashMap<If, Condition> conditions = new IdentityHashMap<>();
 
   private final IdentityHashMap<Expression, Boolean> excuses = new IdentityHashMap<>();
+  private final IdentityHashMap<Expression, Set<String>> mentions = new IdentityHashMap<>();
 
   Statements(Tracer tracer) {
     this.tracer = tracer;
@@ -85,7 +82,9 @@ final class Statements {
   private void run(List<Statement> block, Frame frame) {
     // Entering fails once the limit on depth or effort is reached.
     if (tracer.recorder.enter()) {
-      IntStream.range(0, block.size()).forEach(i -> run(block, i, frame));
+      for (int i = 0; i < block.size(); i++) {
+        run(block, i, frame);
+      }
       tracer.recorder.leave();
     }
   }
@@ -99,12 +98,19 @@ final class Statements {
       tracer.recorder.add(new Step.Excuse());
     } else if (tracer.language == Language.GO
         && tracer.recorder.isInClause()
-        && CodeFacts.mentionedIn(expression).stream()
-            .map(frame.scope.variables::get)
-            .anyMatch(
-                it -> it instanceof LibraryObject out && out.type().equals("ResponseWriter"))) {
+        && mentionsResponse(expression, frame)) {
       tracer.recorder.add(new Step.Output());
     }
+  }
+
+  private boolean mentionsResponse(Expression expression, Frame frame) {
+    for (String name : mentions.computeIfAbsent(expression, CodeFacts::mentionedIn)) {
+      if (frame.scope.variables.get(name) instanceof LibraryObject out
+          && out.type().equals("ResponseWriter")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void run(List<Statement> block, int index, Frame frame) {
@@ -205,22 +211,17 @@ final class Statements {
     // The values that the condition tests, such as x in "x != null".
     List<Value> conditionValues = new ArrayList<>();
     test(decision.condition(), frame, conditionValues);
-    Map<String, Value> variables = frame.scope.variables;
-    Map<String, Value> variablesBefore = new HashMap<>(variables);
-    List<Step> thenSteps = new ArrayList<>(0);
-    Branches.Branch thenBranch =
-        tracer.branches.follow(() -> thenSteps.addAll(record(decision.then(), frame)));
-    Map<String, Value> afterThen = new HashMap<>(variables);
+    Variables.Saved before = frame.scope.variables.save();
+    Branches.Branch thenBranch = tracer.branches.enter();
+    List<Step> thenSteps = record(decision.then(), frame);
+    tracer.branches.leave(thenBranch);
+    Variables.Saved afterThen = frame.scope.variables.save();
     // The else branch starts from the old variables, but keeps imports that were resolved
     // meanwhile.
-    variablesBefore.forEach(
-        (name, value) ->
-            variables.put(
-                name,
-                value instanceof Value.Imported ? afterThen.getOrDefault(name, value) : value));
-    List<Step> elseSteps = new ArrayList<>(0);
-    Branches.Branch elseBranch =
-        tracer.branches.follow(() -> elseSteps.addAll(record(decision.otherwise(), frame)));
+    before.restore(Statements::earlierOrResolved);
+    Branches.Branch elseBranch = tracer.branches.enter();
+    List<Step> elseSteps = record(decision.otherwise(), frame);
+    tracer.branches.leave(elseBranch);
     // An opaque condition is a comparison, whose result is unknown even if its operand is true. A
     // top-level guard such as if __name__ == "__main__" holds whenever the file is run.
     boolean isAlwaysTrue =
@@ -236,17 +237,14 @@ final class Statements {
     tracer.branches.end(elseBranch, thenBranch, endsFunction(decision.then()), conditionValues);
     // A branch that returns or throws adds nothing to the variables after the decision.
     if (!endsFunction(decision.then())) {
-      boolean elseEndsFunction = endsFunction(decision.otherwise());
-      afterThen.forEach(
-          (name, value) ->
-              variables.merge(
-                  name,
-                  value,
-                  // An import that is still unresolved is not a value that can be merged.
-                  (elseValue, thenValue) ->
-                      elseEndsFunction || thenValue instanceof Value.Imported
-                          ? thenValue
-                          : Values.merge(elseValue, thenValue)));
+      afterThen.restore(
+          endsFunction(decision.otherwise())
+              ? (elseValue, thenValue) -> thenValue
+              // An import that is still unresolved is not a value that can be merged.
+              : (elseValue, thenValue) ->
+                  thenValue instanceof Value.Imported
+                      ? thenValue
+                      : Values.merge(elseValue, thenValue));
     }
     // A default for the tested variable has no steps, but settles what a catch clause has signaled.
     boolean setsDefault =
@@ -260,10 +258,16 @@ final class Statements {
     }
   }
 
+  private static Value earlierOrResolved(Value current, Value earlier) {
+    return earlier instanceof Value.Imported ? current : earlier;
+  }
+
   /** Evaluates a condition, and collects the values that it compares, except for literals. */
   private void test(Expression condition, Frame frame, List<Value> conditionValues) {
     if (condition instanceof Expression.Opaque comparison) {
-      comparison.parts().forEach(it -> test(it, frame, conditionValues));
+      for (Expression part : comparison.parts()) {
+        test(part, frame, conditionValues);
+      }
     } else if (!(condition instanceof Expression.Literal)) {
       conditionValues.add(tracer.expressions.evaluate(condition, frame));
     }
@@ -298,26 +302,39 @@ final class Statements {
   }
 
   private static List<String> assignedIn(List<Statement> block) {
-    return block.stream()
-        .filter(Assign.class::isInstance)
-        .map(it -> Parts.lastName(((Assign) it).target()))
-        .toList();
+    List<String> names = new ArrayList<>(block.size());
+    for (Statement statement : block) {
+      if (statement instanceof Assign assign) {
+        names.add(Parts.lastName(assign.target()));
+      }
+    }
+    return names;
+  }
+
+  private static List<String> nullAmong(List<String> names, Frame frame) {
+    List<String> found = new ArrayList<>(0);
+    for (String name : names) {
+      if (Value.NULL.equals(frame.scope.variables.get(name))) {
+        found.add(name);
+      }
+    }
+    return found;
   }
 
   private void attempt(Try attempt, Statement next, Frame frame) {
     List<String> assigned = assignedIn(attempt.body());
-    Predicate<String> isNull = it -> Value.NULL.equals(frame.scope.variables.get(it));
-    List<String> unset = assigned.stream().filter(isNull).toList();
+    List<String> unset = nullAmong(assigned, frame);
     List<Step> body = record(attempt.body(), frame);
     List<Clause> clauses = new ArrayList<>();
     Value resultAfterBody = frame.result;
-    Map<String, Value> afterBody =
-        attempt.catches().isEmpty() ? Map.of() : new HashMap<>(frame.scope.variables);
+    Variables.Saved afterBody = frame.scope.variables.save();
     for (Catch clause : attempt.catches()) {
-      unset.forEach(it -> frame.scope.variables.put(it, Value.NULL));
+      for (String name : unset) {
+        frame.scope.variables.put(name, Value.NULL);
+      }
       List<Step> handling = tracer.recorder.recordClause(() -> run(clause.body(), frame));
       // A variable that stays null tells of the failure, if the next decision tests it.
-      for (String name : assigned.stream().filter(isNull).toList()) {
+      for (String name : nullAmong(assigned, frame)) {
         boolean isTested =
             next instanceof If test && CodeFacts.mentionedIn(test.condition()).contains(name);
         handling.add(isTested ? new Step.Signal() : new Step.Excuse());
@@ -325,14 +342,8 @@ final class Statements {
       clauses.add(new Clause(clause.types(), handling, frame.at(clause.line())));
     }
     // Values describe the path on which nothing fails.
-    afterBody.forEach(
-        (name, value) ->
-            frame.scope.variables.merge(
-                name,
-                value,
-                // An import that only the catch clause has resolved keeps its resolved value.
-                (afterCatch, afterSuccess) ->
-                    afterSuccess instanceof Value.Imported ? afterCatch : afterSuccess));
+    // An import that only the catch clause has resolved keeps its resolved value.
+    afterBody.restore(Statements::earlierOrResolved);
     frame.result = resultAfterBody;
     List<Step> cleanup = record(attempt.cleanup(), frame);
     if (!body.isEmpty() || !cleanup.isEmpty()) {

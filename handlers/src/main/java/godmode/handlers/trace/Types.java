@@ -56,7 +56,7 @@ final class Types {
                 path.substring(0, path.lastIndexOf('/') + 1) + tree.name(),
                 unused -> new OwnType(tree.name()))
             : new OwnType(tree.name());
-    type.parts.add(new OwnType.Part(tree, scope));
+    type.add(new OwnType.Part(tree, scope));
     scope.variables.put(tree.name(), type);
     return type;
   }
@@ -109,6 +109,9 @@ final class Types {
 
   /** A type and the application's types above it, the nearest first. */
   List<OwnType> hierarchy(OwnType type) {
+    if (bases(type).isEmpty()) {
+      return List.of(type);
+    }
     List<OwnType> types = new ArrayList<>(List.of(type));
     for (int i = 0; i < types.size() && i < MAX_HIERARCHY_SIZE; i++) {
       for (Value base : bases(types.get(i))) {
@@ -126,7 +129,7 @@ final class Types {
     for (int i = 0; i < types.size() && i < MAX_HIERARCHY_SIZE; i++) {
       OwnType base = types.get(i);
       for (FileTree file : tracer.sources.extending(base.name)) {
-        for (Value value : List.copyOf(tracer.names.load(file).variables.values())) {
+        for (Value value : tracer.names.load(file).variables.values()) {
           if (value instanceof OwnType candidate
               && !types.contains(candidate)
               && bases(candidate).contains(base)) {
@@ -140,11 +143,15 @@ final class Types {
 
   /** The classes of libraries that a type extends. */
   List<LibraryObject> libraryBases(OwnType type) {
-    return hierarchy(type).stream()
-        .flatMap(it -> bases(it).stream())
-        .filter(LibraryObject.class::isInstance)
-        .map(LibraryObject.class::cast)
-        .toList();
+    List<LibraryObject> found = new ArrayList<>(0);
+    for (OwnType declaring : hierarchy(type)) {
+      for (Value base : bases(declaring)) {
+        if (base instanceof LibraryObject object) {
+          found.add(object);
+        }
+      }
+    }
+    return found;
   }
 
   /**

@@ -139,9 +139,14 @@ final class Values {
   }
 
   static boolean isFromMessage(Value value) {
-    return value instanceof Fields fields
-        ? fields.entries().stream().anyMatch(it -> isItselfFromMessage(it.value()))
-        : isItselfFromMessage(value);
+    if (value instanceof Fields fields) {
+      for (Binding entry : fields.entries()) {
+        if (isItselfFromMessage(entry.value())) {
+          return true;
+        }
+      }
+    }
+    return isItselfFromMessage(value);
   }
 
   private static boolean isItselfFromMessage(Value value) {
@@ -153,13 +158,20 @@ final class Values {
   }
 
   static List<Value> of(List<Binding> bindings) {
-    return bindings.stream().map(Binding::value).toList();
+    List<Value> values = new ArrayList<>(bindings.size());
+    for (Binding binding : bindings) {
+      values.add(binding.value());
+    }
+    return values;
   }
 
   /** The functions that a value is, wraps, or has as its fields. */
   static List<Closure> functionsIn(Value value) {
     if (value instanceof Unknown unknown) {
       return unknown.wrapped();
+    }
+    if (!(value instanceof Fields || value instanceof Either)) {
+      return value instanceof Closure closure ? List.of(closure) : List.of();
     }
     List<Value> parts = value instanceof Fields fields ? of(fields.entries()) : List.of(value);
     List<Closure> functions = new ArrayList<>(0);

@@ -1,6 +1,5 @@
 package godmode.handlers.tree;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,6 +25,11 @@ public enum Language {
   /** The language of a file, by its extension. */
   public static Optional<Language> of(String path) {
     String extension = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-    return Arrays.stream(values()).filter(it -> it.extensions.contains(extension)).findFirst();
+    for (Language language : values()) {
+      if (language.extensions.contains(extension)) {
+        return Optional.of(language);
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -222,7 +222,7 @@ final class RiskRanking {
   private static boolean mayRunInProduction(Design design, Review review) {
     return !design.environment().isForDevelopment()
         // The shown design is the main deployment, which the reports describe.
-        || design.environment().equals(review.shownDesign().environment())
+        || ShownDeployment.is(design, review)
         || review.designs().stream().allMatch(it -> it.environment().isForDevelopment());
   }
 }

@@ -3,6 +3,7 @@ package godmode.detectors.app.host;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.detectors.app.modules.Module;
 import godmode.detectors.app.modules.Modules;
+import godmode.formats.GuardedPattern;
 import godmode.formats.ParsedRepository;
 import godmode.formats.spring.SpringApplication;
 import java.util.HashMap;
@@ -29,9 +30,9 @@ public final class ListeningPorts {
    * @param file matches the names of such files
    * @param port finds the port in their text, as group 1
    */
-  private record Form(Pattern file, Pattern port) {
-    Form(String file, String port) {
-      this(Pattern.compile(file), Pattern.compile(port));
+  private record Form(Pattern file, GuardedPattern port) {
+    Form(String file, String port, String... words) {
+      this(Pattern.compile(file), new GuardedPattern(port, words));
     }
   }
 
@@ -41,15 +42,22 @@ public final class ListeningPorts {
    */
   private static final List<Form> FORMS =
       List.of(
-          new Form("launchSettings\\.json", "(?:localhost:|\"sslPort\":\\s*)" + PORT),
-          new Form("\\.env(\\..*)?", "(?m)^(?:APP_|SERVER_|HTTP_)?PORT\\s*=\\s*" + PORT),
+          new Form(
+              "launchSettings\\.json",
+              "(?:localhost:|\"sslPort\":\\s*)" + PORT,
+              "localhost:",
+              "sslPort"),
+          new Form("\\.env(\\..*)?", "(?m)^(?:APP_|SERVER_|HTTP_)?PORT\\s*=\\s*" + PORT, "PORT"),
           new Form(
               ".*\\.[mc]?[jt]s",
               "(?:\\.listen\\(\\s*|\\bPORT\\)?\\s*(?:\\|\\||\\?\\?)\\s*"
                   + "|\\b(?:const|let|var) (?:port|PORT)\\s*=\\s*)"
-                  + PORT),
-          new Form(".*\\.py", "\\.run\\([^()]{0,200}\\bport\\s*=\\s*" + PORT),
-          new Form(".*\\.go", "\"(?:0\\.0\\.0\\.0)?:" + PORT + "\""));
+                  + PORT,
+              ".listen(",
+              "PORT",
+              " port"),
+          new Form(".*\\.py", "\\.run\\([^()]{0,200}\\bport\\s*=\\s*" + PORT, ".run("),
+          new Form(".*\\.go", "\"(?:0\\.0\\.0\\.0)?:" + PORT + "\"", "\":", "0.0.0.0:"));
 
   /** Larger files are generated or bundled; in bytes. */
   private static final long SIZE_MAX = 100_000;
@@ -92,19 +100,10 @@ public final class ListeningPorts {
   }
 
   private void read(SourceFile file, Form form, Module module) {
-    Matcher port = form.port().matcher(file.text().filter(ListeningPorts::hasNumber).orElse(""));
+    Matcher port = form.port().matcher(file.text().orElse(""));
     while (port.find()) {
       add(port.group(1), module.id());
     }
-  }
-
-  /** Whether a text has four digits in a row, as every match has. They are found much faster. */
-  private static boolean hasNumber(String text) {
-    int digits = 0;
-    for (int i = 0; i < text.length() && digits < 4; i++) {
-      digits = Character.isDigit(text.charAt(i)) ? digits + 1 : 0;
-    }
-    return digits == 4;
   }
 
   private void add(String port, String module) {

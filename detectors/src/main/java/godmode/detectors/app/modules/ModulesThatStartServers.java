@@ -3,6 +3,7 @@ package godmode.detectors.app.modules;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.fact.SourceLocation;
 import godmode.formats.FileIndex;
+import godmode.formats.GuardedPattern;
 import godmode.formats.RepositoryPath;
 import godmode.formats.build.BuildModule;
 import godmode.formats.build.BuildTool;
@@ -24,25 +25,38 @@ final class ModulesThatStartServers {
           BuildTool.GO,
           new Sign(
               ".*\\.go",
-              "\\bListenAndServe(TLS)?\\(|\\bnet\\.Listen\\(|\\b(gin\\.(Default|New)|echo\\.New|fiber\\.New)\\("),
+              "\\bListenAndServe(TLS)?\\(|\\bnet\\.Listen\\(|\\b(gin\\.(Default|New)|echo\\.New|fiber\\.New)\\(",
+              "Listen",
+              "gin.",
+              "echo.New",
+              "fiber.New"),
           BuildTool.PYTHON,
           new Sign(
               ".*\\.py",
               "(?m)^[^#\\n]{0,80}(=\\s*(Flask|FastAPI|Sanic|Quart)\\(|\\bgrpc\\.(aio\\.)?server\\("
-                  + "|=\\s*get_[aw]sgi_application\\()"),
+                  + "|=\\s*get_[aw]sgi_application\\()",
+              "Flask(",
+              "FastAPI(",
+              "Sanic(",
+              "Quart(",
+              ".server(",
+              "sgi_application("),
           BuildTool.NPM,
           new Sign(
               ".*\\.(js|mjs|cjs|ts)",
-              "\\b(app|server|fastify)\\.listen\\(|\\bNestFactory\\.create"),
+              "\\b(app|server|fastify)\\.listen\\(|\\bNestFactory\\.create",
+              ".listen(",
+              "NestFactory"),
           BuildTool.CARGO,
           new Sign(
               "(.*/)?(main|bin/[^/]+)\\.rs",
               "\\b(Server::(builder|bind|new)|HttpServer::new|TcpListener::bind|rocket::build"
-                  + "|(axum|warp)::serve)\\("),
+                  + "|(axum|warp)::serve)\\(",
+              "::"),
           BuildTool.BUNDLER,
-          new Sign("(.*/)?config\\.ru", "(?m)^\\h*run\\b"),
+          new Sign("(.*/)?config\\.ru", "(?m)^\\h*run\\b", "run"),
           BuildTool.COMPOSER,
-          new Sign("(.*/)?public/index\\.php", "autoload"));
+          new Sign("(.*/)?public/index\\.php", "autoload", "autoload"));
 
   /**
    * Matches the paths of code that is not the application, such as {@code examples/server.js} and
@@ -54,7 +68,8 @@ final class ModulesThatStartServers {
               + "|scripts|tools|vendor|node_modules|dist)/.*|.*[._-](test|spec)\\.\\w+"
               + "|(.*/)?test_[^/]*");
 
-  private static final Pattern GO_MAIN = Pattern.compile("(?m)^package main\\b");
+  private static final GuardedPattern GO_MAIN =
+      new GuardedPattern("(?m)^package main\\b", "package main");
 
   /** Larger files are not searched, which bounds the time. */
   private static final long MAX_FILE_BYTES = 100_000;
@@ -62,9 +77,9 @@ final class ModulesThatStartServers {
   /**
    * What shows a server in one language: the paths of the files to search, and the code to find.
    */
-  private record Sign(Pattern file, Pattern code) {
-    Sign(String path, String code) {
-      this(Pattern.compile(path), Pattern.compile(code));
+  private record Sign(Pattern file, GuardedPattern code) {
+    Sign(String path, String code, String... words) {
+      this(Pattern.compile(path), new GuardedPattern(code, words));
     }
   }
 

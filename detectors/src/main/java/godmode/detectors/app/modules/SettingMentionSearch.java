@@ -52,13 +52,14 @@ public final class SettingMentionSearch {
   private static final int CHARACTERS_MAX = 6_000_000;
 
   /**
-   * The text of a file.
-   *
-   * @param written the text as it is
-   * @param folded only its letters and digits, in lower case, so that spellings of a name compare
-   *     equal
+   * Only the letters and digits of a file, in lower case, so that spellings of a name compare
+   * equal.
    */
-  private record Text(String written, String folded) {}
+  private record Folded(String text) {
+    static String of(SourceFile file) {
+      return file.parse(Folded.class, written -> new Folded(fold(written))).text();
+    }
+  }
 
   /**
    * The texts of some files.
@@ -66,11 +67,14 @@ public final class SettingMentionSearch {
    * @param mentions caches whether any text contains a folded name, because the same names are
    *     sought for every deployment
    */
-  private record Texts(List<Text> all, Map<String, Boolean> mentions) {
+  private record Texts(List<SourceFile> all, List<String> folded, Map<String, Boolean> mentions) {
+    Texts(List<SourceFile> all) {
+      this(all, all.stream().map(Folded::of).toList(), new ConcurrentHashMap<>());
+    }
+
     boolean mention(String name) {
       return mentions.computeIfAbsent(
-          fold(name),
-          foldedName -> all.stream().anyMatch(text -> text.folded.contains(foldedName)));
+          fold(name), foldedName -> folded.stream().anyMatch(text -> text.contains(foldedName)));
     }
 
     /**
@@ -129,7 +133,8 @@ public final class SettingMentionSearch {
     return sources.stream().noneMatch(folderTexts -> folderTexts.mention(variable))
         && sources.stream()
             .flatMap(folderTexts -> folderTexts.all().stream())
-            .anyMatch(text -> otherAddressNames.stream().anyMatch(text.written()::contains));
+            .anyMatch(
+                file -> otherAddressNames.stream().anyMatch(file.text().orElse("")::contains));
   }
 
   /** The folders of a module and its libraries. */
@@ -142,13 +147,13 @@ public final class SettingMentionSearch {
   private Texts texts(String folder, String excludedFile, Pattern pathPattern) {
     return textsBySearch.computeIfAbsent(
         String.join("\n", folder, excludedFile, pathPattern.pattern()),
-        unused -> new Texts(find(folder, excludedFile, pathPattern), new ConcurrentHashMap<>()));
+        unused -> new Texts(find(folder, excludedFile, pathPattern)));
   }
 
   /** Empty if the folder has no code, or too much. */
-  private List<Text> find(String folder, String excludedFile, Pattern pathPattern) {
+  private List<SourceFile> find(String folder, String excludedFile, Pattern pathPattern) {
     String folderPrefix = folder.isEmpty() ? "" : folder + "/";
-    List<Text> texts = new ArrayList<>();
+    List<SourceFile> texts = new ArrayList<>();
     boolean hasCode = false;
     long totalSize = 0;
     for (SourceFile file : repository.files().below(folder)) {
@@ -163,21 +168,20 @@ public final class SettingMentionSearch {
         if (totalSize > CHARACTERS_MAX) {
           return List.of();
         }
-        String text = file.text().orElse("");
-        texts.add(new Text(text, fold(text)));
+        texts.add(file);
       }
     }
     return hasCode ? List.copyOf(texts) : List.of();
   }
 
   private static String fold(String text) {
-    StringBuilder folded = new StringBuilder(text.length());
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isLetterOrDigit(c)) {
-        folded.append(c);
+    char[] folded = text.toCharArray();
+    int length = 0;
+    for (char character : folded) {
+      if (Character.isLetterOrDigit(character)) {
+        folded[length++] = character;
       }
     }
-    return folded.toString().toLowerCase(Locale.ROOT);
+    return new String(folded, 0, length).toLowerCase(Locale.ROOT);
   }
 }

@@ -41,8 +41,8 @@ public final class HttpCallDetector implements Detector {
    * Matches calls of custom wrappers of HTTP clients, such as {@code HttpUtils.get} or {@code
    * api.doPost}.
    */
-  private static final Pattern HELPER_CALL =
-      Pattern.compile(
+  private static final NamePattern HELPER_CALL =
+      NamePattern.of(
           "(?i)\\w*(http|rest|request)\\w*(utils?|helper|tools?)\\.\\w+"
               + "|\\w*\\.(\\w*(request|exchange|invoke|fetch)\\w*|(do|send)(get|post)\\w*)");
 
@@ -71,6 +71,7 @@ public final class HttpCallDetector implements Detector {
   private static final Pattern HOST_PLACEHOLDER =
       Pattern.compile("(?i)\\$\\{[^:}]*(host|hostname|server|service|service-?id)(:[^}]*)?}");
 
+  private static final Pattern URL = Pattern.compile("(?s)(https?|lb|wss?)://.+");
   private static final Pattern MICRONAUT = Pattern.compile("io\\.micronaut.*");
 
   private static final Pattern GATEWAY = Pattern.compile(".*:spring-cloud-(starter-)?gateway.*");
@@ -173,6 +174,9 @@ public final class HttpCallDetector implements Detector {
       FieldAndParameterTypes variableTypes,
       EvidenceSink.Scoped sink) {
     void invocation(Invocation call) {
+      if (call.arguments().isEmpty()) {
+        return;
+      }
       boolean isClient = CLIENT_TYPE.matches(call.receiver());
       // On a real client, methods such as put do send a request.
       boolean isOnlyMentioned =
@@ -191,7 +195,7 @@ public final class HttpCallDetector implements Detector {
           TOKEN_METHOD.matches(call.method())
               ? ConnectionKind.AUTH
               : HEALTH_METHOD.matches(call.method()) ? ConnectionKind.METRICS : ConnectionKind.CALL;
-      boolean isHelperCall = HELPER_CALL.matcher(call.receiver() + "." + call.method()).matches();
+      boolean isHelperCall = HELPER_CALL.matches(call.receiver() + "." + call.method());
       Sign sign = isClient ? Sign.CALL : isHelperCall ? Sign.REQUEST : Sign.NAME;
       call.arguments().forEach(text -> address(text, sign, kind));
     }
@@ -287,7 +291,7 @@ public final class HttpCallDetector implements Detector {
 
     void address(StringValue text, Sign sign, ConnectionKind kind) {
       String url = ClientAddressLookup.lookedUp(resolved(text), profile.configuration());
-      boolean isAddress = url.matches("(?s)(https?|lb|wss?)://.+");
+      boolean isAddress = URL.matcher(url).matches();
       if (isAddress && differsFromBase(text)) {
         call(url, sign, kind, text);
       }

@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * How code uses a broker: listeners consume, templates publish, and Spring Cloud Stream bindings
@@ -29,12 +28,12 @@ record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean dec
           "pulsar", Set.of("PulsarListener", "ReactivePulsarListener"));
 
   /** The names of the classes through which code sends and receives, by broker. */
-  private static final Map<String, Pattern> TEMPLATE_TYPES =
+  private static final Map<String, NamePattern> TEMPLATE_TYPES =
       Map.of(
-          "kafka", Pattern.compile(".*KafkaTemplate|KafkaOperations|KafkaSender"),
-          "rabbitmq", Pattern.compile(".*RabbitTemplate|AmqpTemplate|RabbitOperations"),
-          "activemq", Pattern.compile("JmsTemplate|JmsMessagingTemplate|JmsOperations"),
-          "pulsar", Pattern.compile("(Reactive)?PulsarTemplate"));
+          "kafka", NamePattern.of(".*KafkaTemplate|KafkaOperations|KafkaSender"),
+          "rabbitmq", NamePattern.of(".*RabbitTemplate|AmqpTemplate|RabbitOperations"),
+          "activemq", NamePattern.of("JmsTemplate|JmsMessagingTemplate|JmsOperations"),
+          "pulsar", NamePattern.of("(Reactive)?PulsarTemplate"));
 
   /** Micronaut's producer interfaces, whose methods publish their arguments. */
   private static final Map<String, String> PRODUCER_ANNOTATIONS =
@@ -82,8 +81,8 @@ record MessagingCode(Map<ConnectionKind, SourceLocation> directions, boolean dec
   }
 
   private static boolean isTemplate(String type, String broker) {
-    Pattern pattern = TEMPLATE_TYPES.get(broker);
-    return pattern != null && pattern.matcher(type).matches();
+    NamePattern pattern = TEMPLATE_TYPES.get(broker);
+    return pattern != null && pattern.matches(type);
   }
 
   private static void addBindingDirections(

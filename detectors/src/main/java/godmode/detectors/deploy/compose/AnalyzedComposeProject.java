@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,6 +64,9 @@ final class AnalyzedComposeProject {
 
   /** For each file of settings, such as an env file, the number of containers that are given it. */
   private final Map<String, Integer> containerCountsByFile = new HashMap<>();
+
+  /** Caches {@link #isAddressed} by container and file, because each setting of the file asks. */
+  private final Map<List<String>, Boolean> addressedByFile = new ConcurrentHashMap<>();
 
   /** Searches the sources of a folder for the name of a variable. */
   private final SettingMentionSearch mentions;
@@ -291,10 +295,13 @@ final class AnalyzedComposeProject {
 
   /** Whether a file that a container is given holds the address of that container, too. */
   private boolean isAddressed(Container container, String file) {
-    return container.settings().stream()
-        .filter(setting -> setting.at().file().equals(file))
-        .flatMap(one -> AddressParser.in(one.value()).stream())
-        .anyMatch(address -> named(address.host()).filter(container::equals).isPresent());
+    return addressedByFile.computeIfAbsent(
+        List.of(container.name(), file),
+        unused ->
+            container.settings().stream()
+                .filter(setting -> setting.at().file().equals(file))
+                .flatMap(one -> AddressParser.in(one.value()).stream())
+                .anyMatch(address -> named(address.host()).filter(container::equals).isPresent()));
   }
 
   private void countFiles() {
