@@ -1,0 +1,91 @@
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The interview about thirty components, on a pseudo terminal of util-linux's script. */
+final class Interview implements AutoCloseable {
+  private static final int SERVICES = 20;
+  private static final int STORES = 10;
+
+  /** The last row of the screen says this while an edit is being computed. */
+  private static final String BUSY = "Reviewing...";
+
+  private static final long QUIET_NANOS = 300_000_000L;
+  private static final long WAIT_NANOS_MAX = 60_000_000_000L;
+
+  private final Process process;
+
+  Interview(Path launcher, Path folder) throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("compose.yaml"), system());
+    String command = "stty rows 45 cols 160; \"$LAUNCHER\" distributed --cap";
+    ProcessBuilder builder =
+        new ProcessBuilder("script", "-qfc", command, "/dev/null").directory(folder.toFile());
+    builder.environment().put("LAUNCHER", launcher.toString());
+    builder.environment().put("TERM", "xterm");
+    builder.environment().remove("CI");
+    process = builder.start();
+    await("if this is down");
+  }
+
+  /** Five services take requests, and each service uses two stores and the next service. */
+  private static String system() {
+    StringBuilder text = new StringBuilder("services:\n");
+    for (int i = 0; i < SERVICES; i++) {
+      text.append(
+          """
+            app%d:
+              image: example/app%<d:1
+              ports: [%s]
+              environment:
+                DATABASE_URL: postgres://store%d:5432/app
+                REDIS_URL: redis://store%d:6379
+                NEXT_URL: http://app%d:8080
+          """
+              .formatted(
+                  i,
+                  i % 4 == 0 ? "'" + (8000 + i) + ":8080'" : "",
+                  2 * i % STORES,
+                  (2 * i + 1) % STORES,
+                  Math.min(i + 1, SERVICES - 1)));
+    }
+    for (int i = 0; i < STORES; i++) {
+      text.append("  store%d: {image: '%s'}\n".formatted(i, i % 2 == 0 ? "postgres:17" : "redis:7"));
+    }
+    return text.toString();
+  }
+
+  /** The milliseconds from a key to the last byte of the screen that follows it. */
+  double press(String key) throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    process.getOutputStream().write(key.getBytes(StandardCharsets.UTF_8));
+    process.getOutputStream().flush();
+    return (await("if this is down") - start) / 1e6;
+  }
+
+  /** Waits until a text is drawn and the output rests, and returns the time of its last byte. */
+  private long await(String text) throws IOException, InterruptedException {
+    InputStream screen = process.getInputStream();
+    StringBuilder drawn = new StringBuilder();
+    long last = System.nanoTime();
+    while (drawn.lastIndexOf(text) <= drawn.lastIndexOf(BUSY)
+        || System.nanoTime() - last < QUIET_NANOS) {
+      if (screen.available() > 0) {
+        drawn.append(new String(screen.readNBytes(screen.available()), StandardCharsets.UTF_8));
+        last = System.nanoTime();
+      } else if (!process.isAlive() || System.nanoTime() - last > WAIT_NANOS_MAX) {
+        throw new IllegalStateException("the grid was not drawn: " + drawn);
+      } else {
+        Thread.sleep(1);
+      }
+    }
+    return last;
+  }
+
+  @Override
+  public void close() {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly();
+  }
+}
