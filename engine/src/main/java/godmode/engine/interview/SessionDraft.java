@@ -26,6 +26,8 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,8 @@ public final class SessionDraft implements AutoCloseable {
   private final FileChannel channel;
 
   private final @Nullable FileLock lock;
+
+  private CompletableFuture<?> saving = CompletableFuture.completedFuture(null);
 
   private SessionDraft(
       Session session, String user, Instant now, FileChannel channel, @Nullable FileLock lock)
@@ -192,6 +196,7 @@ public final class SessionDraft implements AutoCloseable {
   }
 
   private Optional<DeclaredValues> readDraft() throws IOException {
+    awaitSaving();
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
@@ -203,33 +208,50 @@ public final class SessionDraft implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Saves the answers so far. */
+  /**
+   * Saves the answers so far, in the background, so that the screen does not wait for the disk. The
+   * next call of this object reports a failure.
+   */
   public void keep() {
+    awaitSaving();
+    Map<String, String> answers = new LinkedHashMap<>(session.answers().answered());
+    Map<String, Note> notes = new LinkedHashMap<>(session.answers().notes());
+    saving = CompletableFuture.runAsync(() -> save(answers, notes));
+  }
+
+  private void save(Map<String, String> answers, Map<String, Note> notes) {
     DesignRecordWriter.Author author =
         new DesignRecordWriter.Author(user, LocalDate.ofInstant(now, ZoneOffset.UTC));
     try {
-      AtomicFile.write(
-          file,
-          DesignRecordWriter.apply(
-              // The empty text is the record to add to: the draft holds only this session's
-              // answers.
-              "", session.answers().answered(), author, session.answers().notes()));
+      // The empty text is the record to add to: the draft holds only this session's answers.
+      AtomicFile.write(file, DesignRecordWriter.apply("", answers, author, notes));
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
   }
 
+  private void awaitSaving() {
+    try {
+      saving.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException failure ? failure : e;
+    } finally {
+      saving = CompletableFuture.completedFuture(null);
+    }
+  }
+
   /** Deletes the saved answers, once they are in the record or discarded. */
   public void forget() throws IOException {
+    awaitSaving();
     Files.deleteIfExists(file);
   }
 
-  /** Lets other sessions begin. */
+  /** Waits until the answers are saved, and lets other sessions begin. */
   @Override
   public void close() throws IOException {
-    if (lock != null) {
-      lock.close();
+    try (channel;
+        lock) {
+      awaitSaving();
     }
-    channel.close();
   }
 }
