@@ -171,6 +171,28 @@ class RevisionReuseTest {
         .anyMatch(it -> !it.sharesFiles);
   }
 
+  @Test
+  void a_changed_file_is_analyzed_again_only_if_the_review_has_read_it() throws Exception {
+    write("theme.css", "body { margin: 0 }");
+    write("count.css", "3");
+    write("Chart.yaml", "{apiVersion: v2, name: db, version: 1.0.0}");
+    write(
+        "templates/db.yaml",
+        statefulSet(3, "data").replace("replicas: 3", "replicas: {{ .Files.Get \"count.css\" }}"));
+    GitConfigIsolation.useNone();
+    try (Git git = Git.init().setDirectory(folder.toFile()).call()) {
+      git.add().addFilepattern(".").call();
+      git.commit().setSign(false).setMessage("first").call();
+    }
+
+    write("theme.css", "body { margin: 1px }");
+    assertThat(compareBothWays(folder, "HEAD", "unread").sharesAnalysis).isTrue();
+    write("count.css", "1");
+    Compared read = compareBothWays(folder, "HEAD", "read");
+    assertThat(read.sharesAnalysis).isFalse();
+    assertThat(read.changes).isPositive();
+  }
+
   /** Checks the last commits of each clone in a folder, and leaves the clones at older commits. */
   @Test
   @EnabledIfSystemProperty(named = "reuse.clones", matches = ".+")
@@ -221,8 +243,10 @@ class RevisionReuseTest {
     return output;
   }
 
-  private record Compared(boolean sharesFiles, int changes, int transitions) {}
+  private record Compared(
+      boolean sharesFiles, boolean sharesAnalysis, int changes, int transitions) {}
 
+  @SuppressWarnings("ReferenceEquality") // only a reused analysis is the same object
   private static Compared compareBothWays(Path root, String revision, String what)
       throws IOException {
     Session now = new Session(ENGINE, SessionRequest.of(List.of(root), Clock.systemUTC()));
@@ -245,6 +269,7 @@ class RevisionReuseTest {
           .isEqualTo(RevisionComparison.of(now, now.review(), alone, revision));
       return new Compared(
           reusing.input().files().repository() instanceof RevisionOverlay,
+          reusing.analysis().topology() == now.analysis().topology(),
           comparison.changes().changes().size(),
           comparison.transitions().found().size());
     }

@@ -59,7 +59,7 @@ public final class SqlStatements {
     program = Program.of(repository);
     for (SourceFile file : repository.files().ending("xml")) {
       boolean mayBeMapper =
-          file.size() <= MAX_FILE_BYTES && MAPPER_PATH.matcher(file.path()).find();
+          MAPPER_PATH.matcher(file.path()).find() && file.size() <= MAX_FILE_BYTES;
       String text = mayBeMapper ? file.text().orElse("") : "";
       Matcher namespace = NAMESPACE.matcher(text);
       if (namespace.find()) {

@@ -11,6 +11,7 @@ import godmode.core.assembly.evidence.Handler.Trigger;
 import godmode.core.assembly.evidence.Handler.TriggerKind;
 import godmode.core.assembly.evidence.HandlerOption;
 import godmode.core.assembly.evidence.ObservedValue;
+import godmode.core.assembly.evidence.ParseCache;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.core.facts.catalog.TechnologyLookup;
 import godmode.core.facts.fact.SourceLocation;
@@ -26,7 +27,6 @@ import godmode.handlers.describe.Walks;
 import godmode.handlers.library.Libraries;
 import godmode.handlers.library.Library;
 import godmode.handlers.sources.ApplicationSources;
-import godmode.handlers.trace.Trace;
 import godmode.handlers.trace.Tracer;
 import godmode.handlers.tree.Language;
 import godmode.handlers.tree.Sources;
@@ -147,8 +147,9 @@ public final class HandlersDetector implements Detector {
       ParsedRepository repository,
       TechnologyLookup catalog) {
     ParallelExecutor threads = ParallelExecutor.onAllCores();
+    ParseCache cache = repository.snapshot().cache();
     List<Program> programs =
-        threads.map(siblings.programs(), it -> open(it, siblings, languageFiles));
+        threads.map(siblings.programs(), it -> open(it, siblings, languageFiles, cache));
     // Go programs that differ only in their main packages can reuse one trace of the common code.
     // They come first, because they take longest.
     List<List<Program>> byTrace = new ArrayList<>();
@@ -159,27 +160,35 @@ public final class HandlersDetector implements Detector {
         byTrace,
         group -> {
           Program first = group.get(0);
+          Set<String> leftOut =
+              first.sharesTrace() ? siblings.mainPaths(first.application()) : Set.of();
           Walks walks =
-              new Walks(
-                  first.sharesTrace()
-                      ? Tracer.traceWithout(
-                          first.sources(), siblings.mainPaths(first.application()))
-                      : first
-                          .sources()
-                          .analyzed(Trace.class, repository.snapshot().cache(), Tracer::trace));
-          group.forEach(it -> complete(it, walks, repository, catalog));
+              first
+                  .sources()
+                  .analyzed(
+                      Walks.class,
+                      leftOut,
+                      cache,
+                      it -> new Walks(Tracer.traceWithout(it, leftOut)));
+          // Applications with equal sources get the same object from the cache.
+          synchronized (walks) {
+            group.forEach(it -> complete(it, walks, repository, catalog));
+          }
         });
     return programs.stream().map(Program::result).toList();
   }
 
   private Program open(
-      Application application, SiblingPrograms siblings, List<SourceFile> languageFiles) {
+      Application application,
+      SiblingPrograms siblings,
+      List<SourceFile> languageFiles,
+      ParseCache cache) {
     Analyzed result = new Analyzed(new ArrayList<>(), new ArrayList<>());
     EvidenceSink sink = result.evidence()::add;
     EvidenceSink.Scoped out = sink.of(id(), application.allOwners().get(0).source());
     ApplicationSources sources = sources(application, languageFiles, out);
     return new Program(
-        application, sources, siblings.canShareTrace(application, sources), out, result);
+        application, sources, siblings.canShareTrace(application, sources, cache), out, result);
   }
 
   private void complete(

@@ -1,8 +1,9 @@
 package godmode.handlers;
 
+import godmode.core.assembly.evidence.ParseCache;
 import godmode.core.assembly.evidence.SourceFile;
+import godmode.handlers.sources.ApplicationSources;
 import godmode.handlers.trace.Tracer;
-import godmode.handlers.tree.Sources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +66,11 @@ record SiblingPrograms(List<Application> programs, List<SourceFile> commonFiles)
   }
 
   /** Whether a trace of the common files alone shows all handlers of a program. */
-  boolean canShareTrace(Application program, Sources sources) {
-    return !commonFiles.isEmpty() && !Tracer.leadsToWork(sources, mainPaths(program));
+  boolean canShareTrace(Application program, ApplicationSources sources, ParseCache cache) {
+    if (commonFiles.isEmpty()) {
+      return false;
+    }
+    Set<String> paths = mainPaths(program);
+    return !sources.analyzed(Boolean.class, paths, cache, it -> Tracer.leadsToWork(it, paths));
   }
 }

@@ -14,10 +14,12 @@ import godmode.core.facts.fact.SourceLocation;
 import godmode.core.judgment.review.FindingPolicy;
 import godmode.core.judgment.review.Review;
 import godmode.detectors.deploy.charts.ChartServer;
+import godmode.engine.analysis.Analysis;
 import godmode.engine.files.IgnoreFilteredSnapshot;
 import godmode.engine.session.Session;
 import godmode.formats.DeployablePathFilter;
 import godmode.formats.MemorySnapshot;
+import godmode.formats.ParallelExecutor;
 import godmode.formats.RepositoryPath;
 import godmode.formats.helm.ExternalChart;
 import godmode.formats.helm.StorageOptions;
@@ -46,7 +48,7 @@ final class PublishedChartComparison {
 
   private final Session earlier;
   private final Session later;
-  private final ParseCache cache = new ParseCache();
+  private final ParseCache cache;
   private final List<Transition> found;
   private final List<UnjudgedChange> unjudged;
 
@@ -61,6 +63,7 @@ final class PublishedChartComparison {
   private PublishedChartComparison(Session earlier, Session later, Transitions withDefaults) {
     this.earlier = earlier;
     this.later = later;
+    this.cache = later.copyOfCache();
     this.found = new ArrayList<>(withDefaults.found());
     this.unjudged = new ArrayList<>(withDefaults.unjudged());
     found.forEach(it -> reported.add(key(it)));
@@ -127,8 +130,12 @@ final class PublishedChartComparison {
     // The search for options has looked up the subcharts that they switch on.
     Set<String> incomparable = later.downloads().incomparableWith(earlier.downloads());
     for (StorageOptions.Option option : options.stream().limit(MAX_OPTIONS).toList()) {
-      Revision before = revision(earlier, folder, isDefinition, option, incomparable);
-      Revision after = revision(later, folder, isDefinition, option, incomparable);
+      // Rendering a chart takes only one core.
+      List<Analysis> analyses =
+          ParallelExecutor.onAllCores()
+              .map(List.of(earlier, later), it -> analysis(it, isDefinition, option, incomparable));
+      Revision before = revision(earlier, folder, analyses.get(0));
+      Revision after = revision(later, folder, analyses.get(1));
       Transitions transitions = Transitions.between(before, after);
       String assumption = "with " + option.inWords() + ", ";
       SourceLocation chart = SourceLocation.startOf(RepositoryPath.join(folder, "Chart.yaml"));
@@ -179,9 +186,8 @@ final class PublishedChartComparison {
     return folder.isEmpty() ? "." : folder;
   }
 
-  private Revision revision(
+  private Analysis analysis(
       Session session,
-      String folder,
       Predicate<String> isDefinition,
       StorageOptions.Option option,
       Set<String> withheldDownloads) {
@@ -191,11 +197,15 @@ final class PublishedChartComparison {
             isDefinition,
             new MemorySnapshot().with(ASSUMED_VALUES, option.text()),
             session.downloads().withholding(withheldDownloads));
+    return session.engine().analyze(files, session.config().with(List.of()), "", cache.copy());
+  }
+
+  private static Revision revision(Session session, String folder, Analysis analysis) {
     Review review =
         session
             .engine()
             .review(
-                session.engine().analyze(files, session.config().with(List.of()), "", cache),
+                analysis,
                 session.system(),
                 session.answers().declared(),
                 FindingPolicy.NONE,

@@ -4,6 +4,7 @@ import godmode.core.assembly.evidence.RepositorySnapshot;
 import godmode.core.assembly.evidence.SourceFile;
 import godmode.formats.FileTypes;
 import godmode.formats.IgnoredFolders;
+import godmode.formats.ParallelExecutor;
 import godmode.formats.RepositoryPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,14 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Repository;
@@ -34,8 +37,6 @@ final class WorkTreeComparison {
   /** The paths of the revision's symbolic links, all of which are unchanged. */
   private final Set<String> links = new HashSet<>();
 
-  private final MessageDigest sha1;
-
   /** A file or a symbolic link of the revision, with its path below the reviewed directory. */
   record Entry(String path, FileMode mode, ObjectId id, Repository repository) {
     Entry at(String otherPath) {
@@ -50,11 +51,6 @@ final class WorkTreeComparison {
   private WorkTreeComparison(Path root, RepositorySnapshot workTree) {
     this.root = root;
     workTree.files().forEach(file -> workTreeFilesByPath.put(file.path(), file));
-    try {
-      this.sha1 = MessageDigest.getInstance("SHA-1");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-1", impossible);
-    }
   }
 
   /**
@@ -64,10 +60,13 @@ final class WorkTreeComparison {
    * @param root the real path of the one directory that the snapshot lists
    */
   static Optional<NavigableSet<String>> unchanged(
-      Iterable<Entry> revision, Path root, RepositorySnapshot workTree) throws IOException {
+      List<Entry> revision, Path root, RepositorySnapshot workTree) throws IOException {
     WorkTreeComparison comparison = new WorkTreeComparison(root, workTree);
+    // Reading and hashing the files is most of the work.
+    Iterator<Boolean> haveSameBytes =
+        ParallelExecutor.onAllCores().mapMany(revision, comparison::hasSameBytes).iterator();
     for (Entry entry : revision) {
-      boolean isSame = comparison.isSame(entry);
+      boolean isSame = haveSameBytes.next() || comparison.isSameUnread(entry);
       // A changed link can expose other files. So can a change in a folder such as "build" or
       // ".terraform", where the files around it decide whether the folder is read.
       if (!isSame && (entry.isLink() || IgnoredFolders.dependsOnNeighbors(entry.path()))) {
@@ -83,7 +82,18 @@ final class WorkTreeComparison {
         : Optional.of(comparison.unchanged);
   }
 
-  private boolean isSame(Entry entry) throws IOException {
+  private boolean hasSameBytes(Entry entry) {
+    SourceFile file = workTreeFilesByPath.get(entry.path());
+    return !entry.isLink()
+        && file != null
+        && file.realPath().equals(file.path())
+        && !FileTypes.isBinary(entry.path())
+        && file.size() <= RevisionCheckout.FILE_BYTES_MAX
+        && file.bytes().filter(bytes -> hasId(bytes, entry)).isPresent();
+  }
+
+  /** Whether an entry is an unchanged link, or a file whose content no review reads. */
+  private boolean isSameUnread(Entry entry) throws IOException {
     if (entry.isLink()) {
       Path link = root.resolve(entry.path());
       return Files.isSymbolicLink(link)
@@ -105,10 +115,8 @@ final class WorkTreeComparison {
       return true; // No review reads it, and pictures are often most of a repository's bytes.
     }
     // A file above the limit is skipped unread, so it only matters that both versions are above it.
-    if (file.size() > RevisionCheckout.FILE_BYTES_MAX) {
-      return entry.repository().open(entry.id()).getSize() > RevisionCheckout.FILE_BYTES_MAX;
-    }
-    return file.bytes().filter(bytes -> hasId(bytes, entry)).isPresent();
+    return file.size() > RevisionCheckout.FILE_BYTES_MAX
+        && entry.repository().open(entry.id()).getSize() > RevisionCheckout.FILE_BYTES_MAX;
   }
 
   private static boolean isReachedWithoutLinks(@Nullable Path folder) throws IOException {
@@ -116,7 +124,8 @@ final class WorkTreeComparison {
   }
 
   /** Git names a blob by the hash of a header and its content. */
-  private boolean hasId(byte[] content, Entry entry) {
+  private static boolean hasId(byte[] content, Entry entry) {
+    MessageDigest sha1 = Constants.newMessageDigest();
     sha1.update(("blob " + content.length + "\0").getBytes(StandardCharsets.US_ASCII));
     return ObjectId.fromRaw(sha1.digest(content)).equals(entry.id());
   }

@@ -42,6 +42,7 @@ public final class Session {
 
   private final Engine engine;
   private final ParseCache cache;
+  private final Detection detection;
   private SessionInput input;
   private Analysis analysis;
 
@@ -59,6 +60,24 @@ public final class Session {
   /** The latest search for counterexamples, which is reused until an answer changes the review. */
   private @Nullable Searched lastSearch;
 
+  /** An analysis with all that it was made from. */
+  private record Detection(Analysis analysis, SessionInput input, ObservedFiles files) {
+    static Detection of(SessionInput input, Engine engine, ParseCache cache) {
+      ObservedFiles files = new ObservedFiles(input.files());
+      return new Detection(
+          engine.analyze(files, input.config(), folder(input.folder().root()), cache),
+          input,
+          files);
+    }
+
+    boolean holdsFor(SessionInput other) {
+      return folder(input.folder().root()).equals(folder(other.folder().root()))
+          && input.config().equals(other.config())
+          && input.files().downloads().lock().equals(other.files().downloads().lock())
+          && files.looksLike(other.files());
+    }
+  }
+
   /** A review, and the same with its counterexamples. */
   private record Searched(Review plain, Review withCounterexamples) {}
 
@@ -68,15 +87,25 @@ public final class Session {
    * @throws UserError if a path, the record, the answers or the configuration cannot be used
    */
   public Session(Engine engine, SessionRequest request) throws IOException {
-    this(engine.forSession(), SessionInput.of(request), new ParseCache(), Optional.empty());
+    this(
+        engine.forSession(),
+        SessionInput.of(request),
+        new ParseCache(),
+        Optional.empty(),
+        Optional.empty());
     submission.requireKnownNames(answers.review());
   }
 
   /**
    * @param checked the answers of an agent, if they cite the lines of another revision
+   * @param reusable what was detected in another revision
    */
   private Session(
-      Engine engine, SessionInput input, ParseCache cache, Optional<AgentSubmission> checked)
+      Engine engine,
+      SessionInput input,
+      ParseCache cache,
+      Optional<AgentSubmission> checked,
+      Optional<Detection> reusable)
       throws IOException {
     this.engine = engine;
     this.cache = cache;
@@ -84,7 +113,11 @@ public final class Session {
     SessionRequest request = input.request();
     DotGodmodeFolder folder = input.folder();
     boolean isPiped = request.standardInput().isPresent();
-    Analysis detected = engine.analyze(input.files(), input.config(), folder(folder.root()), cache);
+    this.detection =
+        reusable
+            .filter(it -> it.holdsFor(input))
+            .orElseGet(() -> Detection.of(input, engine, cache));
+    Analysis detected = detection.analysis();
     NonInteractiveAnswers supplied =
         NonInteractiveAnswers.of(request.answers(), request.settings());
     Optional<String> requestedName =
@@ -235,7 +268,12 @@ public final class Session {
 
   /** A session for another revision; it reuses what this one has parsed, assembled and judged. */
   public Session forRevision(SessionInput revision) throws IOException {
-    return new Session(engine, revision.orDeploymentsOf(config()), cache, Optional.of(submission));
+    return new Session(
+        engine,
+        revision.orDeploymentsOf(config()),
+        cache,
+        Optional.of(submission),
+        Optional.of(detection));
   }
 
   /** What is found in other contents of the same files. */
@@ -258,6 +296,11 @@ public final class Session {
   /** What the lock file names, and what the review has looked up in it. */
   public LockedDownloads downloads() {
     return input.files().downloads();
+  }
+
+  /** A cache that starts with what this session has parsed and rendered, and does not affect it. */
+  public ParseCache copyOfCache() {
+    return cache.copy();
   }
 
   /** What is known about products. */

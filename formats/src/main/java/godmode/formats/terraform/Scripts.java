@@ -36,12 +36,11 @@ final class Scripts {
     if (files == null) {
       files =
           snapshot.files().stream()
-              .filter(file -> file.size() <= SIZE_MAX)
               .filter(
                   file ->
-                      FileTypes.isYaml(file.path())
-                          || SCRIPT_NAME.matcher(file.name()).matches()
-                          || isExtensionlessScript(file))
+                      (FileTypes.isYaml(file.path()) || SCRIPT_NAME.matcher(file.name()).matches())
+                          ? file.size() <= SIZE_MAX
+                          : isExtensionlessScript(file))
               .filter(file -> mayStartTerraform(file.text().orElse("")))
               .toList();
     }
@@ -55,6 +54,7 @@ final class Scripts {
   private static boolean isExtensionlessScript(SourceFile file) {
     // A file whose bytes cannot be read is kept, so that asking for its text reports it.
     return !file.name().contains(".")
+        && file.size() <= SIZE_MAX
         && file.bytes()
             .map(bytes -> bytes.length > 1 && bytes[0] == '#' && bytes[1] == '!')
             .orElse(true);

@@ -82,15 +82,17 @@ public final class Describer {
   private final Texts texts;
 
   private final Function<String, Optional<String>> componentOfHost;
+  private final Function<Library, Optional<String>> versions;
   private final RouteNames routes;
 
   /**
-   * The variables that this description has read. With the resolved hosts, they decide whether it
-   * holds for another deployment.
+   * The variables that this description has read. With the resolved hosts and versions, they decide
+   * whether it holds for another deployment.
    */
   private final Set<String> readVariables = new HashSet<>();
 
   private final Map<String, Optional<String>> resolvedHosts = new HashMap<>();
+  private final Map<Library, Optional<String>> readVersions = new HashMap<>();
 
   /**
    * Prepares the description.
@@ -109,7 +111,8 @@ public final class Describer {
     this.owner = owner;
     this.texts = texts.reportingTo(readVariables::add);
     this.componentOfHost = host -> resolvedHosts.computeIfAbsent(host, componentOfHost);
-    this.options = new Options(trace, this.texts, versions);
+    this.versions = library -> readVersions.computeIfAbsent(library, versions);
+    this.options = new Options(trace, this.texts, this.versions);
     this.targets = new Targets(this.texts, this.componentOfHost, new Setups(trace, this.texts));
     this.routes = new RouteNames(this.texts);
   }
@@ -134,13 +137,18 @@ public final class Describer {
   public List<DescribedHandler> handlers() {
     // Deployments that agree on all the variables and hosts that matter share one description.
     for (Description earlier : walks.descriptions) {
-      if (earlier.holdsFor(texts, componentOfHost)) {
+      if (earlier.holdsFor(texts, componentOfHost, versions)) {
         return earlier.handlersOf(owner);
       }
     }
     List<DescribedHandler> handlers = describeAll();
     walks.descriptions.add(
-        new Description(handlers, texts, Set.copyOf(readVariables), Map.copyOf(resolvedHosts)));
+        new Description(
+            handlers,
+            texts,
+            Set.copyOf(readVariables),
+            Map.copyOf(resolvedHosts),
+            Map.copyOf(readVersions)));
     return handlers;
   }
 

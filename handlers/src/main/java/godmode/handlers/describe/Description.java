@@ -1,6 +1,7 @@
 package godmode.handlers.describe;
 
 import godmode.core.assembly.evidence.Handler;
+import godmode.handlers.library.Library;
 import godmode.handlers.trace.Texts;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +16,23 @@ import java.util.function.Function;
  * @param texts evaluates values with the environment variables of that deployment
  * @param variables the normalized names of the variables that were read
  * @param hosts the component for each host name that was resolved
+ * @param versions the version of each library whose defaults were looked up
  */
 record Description(
     List<DescribedHandler> handlers,
     Texts texts,
     Set<String> variables,
-    Map<String, Optional<String>> hosts) {
-  boolean holdsFor(Texts otherTexts, Function<String, Optional<String>> componentOfHost) {
+    Map<String, Optional<String>> hosts,
+    Map<Library, Optional<String>> versions) {
+  boolean holdsFor(
+      Texts otherTexts,
+      Function<String, Optional<String>> componentOfHost,
+      Function<Library, Optional<String>> versionOf) {
     return variables.stream().allMatch(it -> texts.agreesWith(otherTexts, it))
         && hosts.entrySet().stream()
-            .allMatch(it -> componentOfHost.apply(it.getKey()).equals(it.getValue()));
+            .allMatch(it -> componentOfHost.apply(it.getKey()).equals(it.getValue()))
+        && versions.entrySet().stream()
+            .allMatch(it -> versionOf.apply(it.getKey()).equals(it.getValue()));
   }
 
   List<DescribedHandler> handlersOf(String owner) {

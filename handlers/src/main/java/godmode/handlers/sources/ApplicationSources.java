@@ -106,6 +106,7 @@ public final class ApplicationSources implements Sources {
   private final Exports exports;
   private boolean hasIndexedNames;
   private @Nullable List<FileTree> cachedRoots;
+  private @Nullable List<Object> content;
 
   /**
    * Scans the application's files for imports, and parses none.
@@ -303,18 +304,15 @@ public final class ApplicationSources implements Sources {
   /**
    * Runs an analysis that depends on these sources alone, unless the cache has its result for equal
    * files. Verifying a fix and comparing revisions review the same code again.
+   *
+   * @param parameters what else the analysis depends on
    */
-  public <T> T analyzed(Class<T> type, ParseCache cache, Function<Sources, T> analysis) {
-    Map<String, Object> contents = new HashMap<>();
-    reachable.forEach((path, file) -> contents.put(path, file.text()));
-    skippedCode()
-        .forEach(it -> contents.put(it.path(), it.size() > SCANNED_BYTES_MAX ? "" : it.text()));
-    // The project files and all other files matter only through what the imports lead to.
-    Map<String, List<String>> imports = new HashMap<>();
-    filesByScopeAndModule.forEach(
-        (key, found) -> imports.put(key, found.stream().map(SourceFile::path).toList()));
-    List<Object> input =
-        List.of(type, contents, imports, files.own().stream().map(SourceFile::path).toList());
+  public <T> T analyzed(
+      Class<T> type, Object parameters, ParseCache cache, Function<Sources, T> analysis) {
+    if (content == null) {
+      content = content();
+    }
+    List<Object> input = List.of(type, parameters, content);
     Analyzed analyzed =
         cache
             .find(Analyzed.class, input)
@@ -331,6 +329,19 @@ public final class ApplicationSources implements Sources {
             .mapToLong(SourceFile::size)
             .sum());
     return type.cast(analyzed.result());
+  }
+
+  /** All that an analysis can learn from these sources. Analyses add imports, so it comes first. */
+  private List<Object> content() {
+    Map<String, Object> texts = new HashMap<>();
+    reachable.forEach((path, file) -> texts.put(path, file.text()));
+    skippedCode()
+        .forEach(it -> texts.put(it.path(), it.size() > SCANNED_BYTES_MAX ? "" : it.text()));
+    // The project files and all other files matter only through what the imports lead to.
+    Map<String, List<String>> imports = new HashMap<>();
+    filesByScopeAndModule.forEach(
+        (key, found) -> imports.put(key, found.stream().map(SourceFile::path).toList()));
+    return List.of(texts, imports, files.own().stream().map(SourceFile::path).toList());
   }
 
   /** A component of a user interface sets up no handlers by importing another file. */

@@ -191,6 +191,7 @@ class ApplicationSourcesTest {
       sources(Language.PYTHON, "api/main.py", "import broker, rows\nb = = 1\n", "api/rows.py", text)
           .analyzed(
               FileTree.class,
+              /* parameters= */ "",
               cache,
               it -> {
                 analyzedTexts.add(text);

@@ -123,4 +123,14 @@ public final class DeclaredValues {
     merged.putAll(stronger.byPath);
     return of(merged);
   }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof DeclaredValues that && byPath.equals(that.byPath);
+  }
+
+  @Override
+  public int hashCode() {
+    return byPath.hashCode();
+  }
 }

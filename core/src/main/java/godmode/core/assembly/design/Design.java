@@ -360,6 +360,13 @@ public record Design(
         drills);
   }
 
+  /** Environments are equal by their names alone, but analyses also ask what they are for. */
+  public boolean isSameAs(Design other) {
+    return environment.declaredProduction() == other.environment.declaredProduction()
+        && environment.baseName().equals(other.environment.baseName())
+        && equals(other);
+  }
+
   public Design with(Drills others) {
     return others.equals(drills)
         ? this

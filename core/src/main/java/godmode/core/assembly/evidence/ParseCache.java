@@ -49,6 +49,14 @@ public final class ParseCache {
     this.maxCharacters = maxCharacters;
   }
 
+  /** A cache that has the same results, and is independent from now on. */
+  public ParseCache copy() {
+    ParseCache copy = new ParseCache(maxCharacters);
+    copy.currentResults.putAll(previousResults);
+    copy.currentResults.putAll(currentResults);
+    return copy;
+  }
+
   /** Drops what the last review did not use, so that memory does not grow with each review. */
   public void startReview() {
     previousResults = currentResults;

@@ -111,6 +111,11 @@ public record Finding(
     return with(severity, because, remedy, all, supportingFacts, fingerprint, counterexample);
   }
 
+  public Finding withoutCounterexample() {
+    return with(
+        severity, because, remedy, environments, supportingFacts, fingerprint, Optional.empty());
+  }
+
   /** This finding with a counterexample. */
   public Finding withCounterexample(Counterexample execution) {
     return with(

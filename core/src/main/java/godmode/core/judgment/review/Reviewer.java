@@ -200,19 +200,13 @@ public final class Reviewer {
    * @param byRule the outcomes of each rule, in the order of the reviewer's rules
    * @param defects a notice for each rule that threw an exception
    */
-  private record JudgedDesign(Design design, List<List<Judged>> byRule, List<RunNotice> defects) {
-    /** Environments are equal by their names alone, but rules also ask what they are for. */
-    boolean isOf(Design other) {
-      Environment environment = design.environment();
-      return environment.declaredProduction() == other.environment().declaredProduction()
-          && environment.baseName().equals(other.environment().baseName())
-          && design.equals(other);
-    }
-  }
+  private record JudgedDesign(Design design, List<List<Judged>> byRule, List<RunNotice> defects) {}
 
   private JudgedDesign judge(Design design) {
     Optional<JudgedDesign> cached =
-        remembered.map(it -> it.get(design.environment())).filter(it -> it.isOf(design));
+        remembered
+            .map(it -> it.get(design.environment()))
+            .filter(it -> it.design().isSameAs(design));
     if (cached.isPresent()) {
       return cached.get();
     }

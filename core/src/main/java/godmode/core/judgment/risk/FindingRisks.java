@@ -8,9 +8,7 @@ import godmode.core.facts.fact.Ground;
 import godmode.core.facts.vocabulary.BundledText;
 import godmode.core.facts.vocabulary.Grouping;
 import godmode.core.facts.vocabulary.SharedPhrases;
-import godmode.core.judgment.review.AcceptedFinding;
 import godmode.core.judgment.review.Finding;
-import godmode.core.judgment.review.Review;
 import godmode.core.judgment.review.Rules;
 import godmode.core.judgment.review.Severity;
 import godmode.core.judgment.review.Stability;
@@ -45,17 +43,17 @@ final class FindingRisks {
   }
 
   private final Design design;
-  private final Review deploymentReview;
+  private final RiskContext context;
 
   private final List<Finding> findings;
 
   private final List<Finding> accepted;
 
-  FindingRisks(Design design, Review review) {
+  FindingRisks(Design design, RiskContext context) {
     this.design = design;
-    this.deploymentReview = review.within(design);
+    this.context = context;
     this.findings =
-        deploymentReview.findings().stream()
+        context.findings().stream()
             .filter(it -> ROWS_BY_RULE.containsKey(it.rule()))
             // Mere notes are no risks, and neither are the findings of preview rules, which are
             // only shown on request.
@@ -65,10 +63,7 @@ final class FindingRisks {
                         && Rules.stability(finding.rule()) != Stability.PREVIEW)
             .toList();
     this.accepted =
-        deploymentReview.accepted().stream()
-            .map(AcceptedFinding::finding)
-            .filter(it -> ROWS_BY_RULE.containsKey(it.rule()))
-            .toList();
+        context.accepted().stream().filter(it -> ROWS_BY_RULE.containsKey(it.rule())).toList();
   }
 
   private static Row row(Finding finding) {
@@ -91,14 +86,12 @@ final class FindingRisks {
 
   /** Whether such a finding is accepted, or is a risk of its own. */
   boolean settles(Predicate<Finding> isMeant) {
-    return Stream.concat(
-            findings.stream(), deploymentReview.accepted().stream().map(AcceptedFinding::finding))
-        .anyMatch(isMeant);
+    return Stream.concat(findings.stream(), context.accepted().stream()).anyMatch(isMeant);
   }
 
   /** The warnings and errors among such findings. */
   List<Finding> of(Predicate<Finding> isMeant) {
-    return deploymentReview.findings().stream()
+    return context.findings().stream()
         .filter(isMeant)
         .filter(it -> it.severity().atLeast(Severity.WARNING))
         .toList();

@@ -3,11 +3,9 @@ package godmode.core.judgment.risk;
 import godmode.core.analysis.dependency.MessagePath;
 import godmode.core.assembly.design.Design;
 import godmode.core.assembly.design.DismissedRisk;
-import godmode.core.assembly.evidence.UnreadInput;
 import godmode.core.facts.fact.Attributes;
 import godmode.core.facts.vocabulary.ComponentType;
 import godmode.core.facts.vocabulary.Grouping;
-import godmode.core.judgment.review.Review;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -28,13 +26,13 @@ final class RiskRanking {
   private final IdentityHashMap<Risk, Boolean> minorByRisk = new IdentityHashMap<>();
   private final List<Risk> table;
 
-  RiskRanking(SystemAnalysis system, Review review) {
+  RiskRanking(SystemAnalysis system, RiskContext context) {
     this.design = system.design();
     this.importance = new Importance(design, system.analysis());
     AcceptedByFunctions accepted =
-        new AcceptedByFunctions(design, system.analysis(), review.declared());
-    List<DismissedRisk> dismissed = DismissedRisk.allOf(review.declared());
-    List<Risk> risks = collect(system, review);
+        new AcceptedByFunctions(design, system.analysis(), context.declared());
+    List<DismissedRisk> dismissed = DismissedRisk.allOf(context.declared());
+    List<Risk> risks = collect(system, context);
     // A bare id names the entry that services share, whereas each store is dismissed on its own.
     Set<List<Object>> dismissedEntries =
         risks.stream()
@@ -85,8 +83,8 @@ final class RiskRanking {
                 .anyMatch(dismissal.id()::equals);
   }
 
-  private List<Risk> collect(SystemAnalysis system, Review review) {
-    FindingRisks findings = new FindingRisks(design, review);
+  private List<Risk> collect(SystemAnalysis system, RiskContext context) {
+    FindingRisks findings = new FindingRisks(design, context);
     List<Risk> computed = new ArrayList<>(new DataLossRisks(design, system.recovery()).risks());
     // If losing a node destroys all data of a store, that risk covers its outage.
     Set<String> emptied =
@@ -116,22 +114,13 @@ final class RiskRanking {
         DeliveryRisks.of(
             system.deliveries().stream().filter(it -> !unused.contains(it.path())).toList(),
             findings));
-    if (mayRunInProduction(design, review)) {
-      List<UnreadInput> unread =
-          review.topology().unread().stream()
-              .filter(
-                  it ->
-                      !it.isDetail()
-                          && !it.isLeftOut()
-                          && !it.isCode()
-                          && review.reaches(design.environment(), it))
-              .toList();
+    if (context.mayRunInProduction()) {
       // A guessed store must not appear in the message of an established risk.
       Grouping.by(system.recovery().stream(), it -> design.isDataGuessed(it.component()))
-          .forEach(it -> computed.addAll(RecoveryRisks.of(design, it, unread)));
+          .forEach(it -> computed.addAll(RecoveryRisks.of(design, it, context.unread())));
       computed.addAll(RestartRisks.of(design, system.analysis(), importance));
-      boolean isShown = ShownDeployment.is(design, review);
-      computed.addAll(LifeRisks.of(design, isShown, importance, findings));
+
+      computed.addAll(LifeRisks.of(design, context.isShown(), importance, findings));
     }
     List<Risk> ofFiles =
         findings.mergedWith(computed, importance).stream()
@@ -213,16 +202,5 @@ final class RiskRanking {
   /** A name with a placeholder belongs to a template that nothing here is known to fill in. */
   private static boolean isTemplate(Risk risk) {
     return risk.component().contains("${");
-  }
-
-  /**
-   * Nobody expects backups of a development setup. But if it is the main or the only kind of setup,
-   * people often deploy it.
-   */
-  private static boolean mayRunInProduction(Design design, Review review) {
-    return !design.environment().isForDevelopment()
-        // The shown design is the main deployment, which the reports describe.
-        || ShownDeployment.is(design, review)
-        || review.designs().stream().allMatch(it -> it.environment().isForDevelopment());
   }
 }

@@ -195,9 +195,15 @@ public final class SystemAnalysis {
 
   RiskRanking ranking() {
     if (ranking == null) {
-      ranking = new RiskRanking(this, review);
+      ranking = new RiskRanking(this, RiskContext.of(design, review));
     }
     return ranking;
+  }
+
+  /** Whether another analysis is known to give the same results, without computing them. */
+  boolean isSameAs(SystemAnalysis other) {
+    return design.isSameAs(other.design)
+        && RiskContext.of(design, review).equals(RiskContext.of(other.design, other.review));
   }
 
   /** Sentences on what the limits of the analysis leave out. */

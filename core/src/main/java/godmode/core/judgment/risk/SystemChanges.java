@@ -66,6 +66,7 @@ public record SystemChanges(
   public static List<SystemChanges> between(
       List<SystemAnalysis> before, List<SystemAnalysis> after) {
     return after.stream()
+        .filter(now -> before.stream().noneMatch(now::isSameAs))
         .map(now -> between(earlierDeployment(now, before, after), now))
         .filter(it -> !it.newRisks.isEmpty() || !it.sentences.isEmpty())
         .toList();

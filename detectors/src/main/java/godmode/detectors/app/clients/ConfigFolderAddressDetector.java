@@ -55,7 +55,7 @@ public final class ConfigFolderAddressDetector implements Detector {
   public void detect(ParsedRepository repository, TechnologyLookup catalog, EvidenceSink sink) {
     List<SourceFile> files =
         repository.files().ending("toml", "yaml", "yml", "json").stream()
-            .filter(it -> it.size() <= SIZE_MAX && SETTINGS_FILE.matcher(it.path()).matches())
+            .filter(it -> SETTINGS_FILE.matcher(it.path()).matches() && it.size() <= SIZE_MAX)
             .filter(it -> ApplicationFolders.isRun(it.path()))
             .toList();
     // Other detectors know which of Spring's files and profiles an application loads.

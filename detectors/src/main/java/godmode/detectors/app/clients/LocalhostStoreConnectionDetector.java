@@ -99,7 +99,7 @@ public final class LocalhostStoreConnectionDetector implements Detector {
     ApplicationFolders folders = new ApplicationFolders(repository, modules);
     for (SourceFile file : repository.snapshot().files()) {
       Optional<Module> module =
-          file.size() <= MAX_FILE_BYTES && isRead(file)
+          isRead(file) && file.size() <= MAX_FILE_BYTES
               ? folders.around(file).map(hostModulesByFolder::get)
               : Optional.empty();
       module.ifPresent(hostModule -> read(file, hostModule, ports, catalog, sink));

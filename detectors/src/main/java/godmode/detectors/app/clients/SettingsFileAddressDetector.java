@@ -151,7 +151,7 @@ public final class SettingsFileAddressDetector implements Detector {
             .map(environment -> "appsettings." + environment + ".json")
             .collect(Collectors.toSet());
     return repository.snapshot().files().stream()
-        .filter(file -> file.size() <= SIZE_MAX && SETTINGS_FILE.matcher(file.name()).matches())
+        .filter(file -> SETTINGS_FILE.matcher(file.name()).matches() && file.size() <= SIZE_MAX)
         .sorted(Comparator.comparing(file -> !selectedFileNames.contains(file.name())))
         .toList();
   }

@@ -76,7 +76,7 @@ public final class ListeningPorts {
     Modules modules = Modules.of(repository);
     for (SourceFile file : repository.snapshot().files()) {
       for (Form form : FORMS) {
-        if (file.size() <= SIZE_MAX && form.file().matcher(file.name()).matches()) {
+        if (form.file().matcher(file.name()).matches() && file.size() <= SIZE_MAX) {
           modules.around(file).ifPresent(module -> ports.read(file, form, module));
         }
       }

@@ -144,7 +144,7 @@ final class ModulesThatStartServers {
 
   private List<SourceFile> sources(Module module, Sign sign) {
     return files.below(module.folder()).stream()
-        .filter(file -> file.size() <= MAX_FILE_BYTES && sign.file().matcher(file.path()).matches())
+        .filter(file -> sign.file().matcher(file.path()).matches() && file.size() <= MAX_FILE_BYTES)
         .filter(file -> nearestModuleFolder(file).equals(module.folder()))
         .filter(file -> !NOT_RUN.matcher(file.path()).matches())
         .toList();

@@ -160,8 +160,8 @@ public final class SettingMentionSearch {
       String path = file.path();
       // The file that sets a setting, and tests, do not show that the application reads it.
       if (!path.equals(excludedFile)
-          && file.size() <= MAX_FILE_BYTES
           && pathPattern.matcher(path).matches()
+          && file.size() <= MAX_FILE_BYTES
           && !TEST.matcher(path.substring(folderPrefix.length())).matches()) {
         hasCode |= CODE.matcher(path).matches();
         totalSize += file.size();

@@ -41,9 +41,8 @@ record ServerConfigFile(SourceFile file, Technology technology, List<RawSetting>
 
   /** Empty for a file that configures no server. */
   static Optional<ServerConfigFile> of(SourceFile file, ServerConfigFileNames names) {
-    List<Technology> candidateProducts =
-        file.size() > MAX_FILE_BYTES ? List.of() : names.of(file.path());
-    if (candidateProducts.isEmpty()) {
+    List<Technology> candidateProducts = names.of(file.path());
+    if (candidateProducts.isEmpty() || file.size() > MAX_FILE_BYTES) {
       return Optional.empty();
     }
     // plain() drops the ending of a template, such as ".j2".
