@@ -9,6 +9,7 @@
   <name>godmode</name>
   <description>Design review and static analysis for distributed systems</description>
 
+  <!-- Modules start in this order, one for each core. So formats, which the longest chain waits for, follows core. -->
   <modules>
     <module>core</module>
     <module>prelink</module>

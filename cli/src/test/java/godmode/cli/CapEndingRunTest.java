@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class CapEndingRunTest {
   }
 
   @Test
+  @Tag("slow")
   void enter_alone_states_no_requirement_for_any_system() throws IOException {
     Random random = new Random(1);
     for (int i = 0; i < 2 * IMAGES.size(); i++) {

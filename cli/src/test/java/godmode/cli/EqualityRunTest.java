@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The samples from nothing to a verdict, at the terminal and by files: the same design. */
+@Tag("slow")
 class EqualityRunTest {
   private static final Path SAMPLES = Path.of("../samples");
   private static final Pattern QUESTION = Pattern.compile("\\[(\\d+) of about \\d+] ");

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports on random systems state what is established, and nothing that only a name suggests. */
+@Tag("slow")
 class GroundsPropertiesTest {
   private static final List<String> NEUTRAL =
       List.of("ash", "birch", "cedar", "elm", "fir", "oak", "yew");
@@ -116,7 +117,6 @@ class GroundsPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("renamings")
-  @Tag("slow")
   void renaming_services_and_folders_changes_no_established_conclusion(int seed, Platform platform)
       throws Exception {
     List<String> names = suggestiveNames(seed);

@@ -19,10 +19,12 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares godmode with the answers that {@link ApiServerAnswers} recorded. */
+@Tag("slow")
 class ApiServerAnswersTest {
   private static final Path ANSWERS =
       Path.of(System.getProperty("answers", "labels/api-server-answers.tsv"));

@@ -27,12 +27,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares godmode with the plans that {@link TofuReplacements} has recorded. It tries one change
  * of each argument, and two if some replace the store; {@code -Dplans=all} tries all.
  */
+@Tag("slow")
 class RecordedPlansTest {
   private static final boolean TRIES_ALL = "all".equals(System.getProperty("plans"));
 

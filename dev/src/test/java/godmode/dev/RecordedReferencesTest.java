@@ -16,10 +16,12 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares godmode with the plans that {@link TofuReferences} has recorded. */
+@Tag("slow")
 class RecordedReferencesTest {
   private static final Path FOLDER = Path.of("replacements");
   private static final Engine ENGINE = Engine.bundled();

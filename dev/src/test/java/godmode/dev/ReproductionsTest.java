@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks, without starting servers, that the inputs of the tools still lead to experiments. */
+@Tag("slow")
 class ReproductionsTest {
   static List<Path> repositories() throws IOException {
     try (Stream<Path> all = Files.list(Path.of("reproductions"))) {
@@ -40,7 +41,6 @@ class ReproductionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"redis", "etcd", "postgresql", "kafka", "mongodb"})
-  @Tag("slow")
   void randomly_generated_stores_are_read_as_one_cluster(String product) throws IOException {
     List<Experiment> experiments = FailureOracle.draw(product, 6, 1);
     assertThat(experiments).filteredOn(experiment -> experiment.name().equals("member")).hasSize(6);

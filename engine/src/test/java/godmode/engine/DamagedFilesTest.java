@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever stands in a file, the other files are reviewed. */
 @Tag("once")
+@Tag("slow")
 class DamagedFilesTest {
   private static final TechnologyLookup KNOWN = Catalog.load();
   private static final int COPIES = 15;
@@ -36,7 +37,6 @@ class DamagedFilesTest {
   }
 
   @Test
-  @Tag("slow")
   void damaged_files_do_not_stop_a_review() {
     SplittableRandom random = new SplittableRandom(20_261_223);
     DamagedFiles.WHOLE.forEach(

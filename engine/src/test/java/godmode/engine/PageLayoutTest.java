@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -295,6 +296,7 @@ class PageLayoutTest {
   }
 
   @Test
+  @Tag("slow")
   void a_large_system_keeps_every_named_function() throws IOException {
     String page = cluster(30, 1);
 

@@ -23,6 +23,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * takes every example in every way, and prints what differs.
  */
 @Tag("once")
+@Tag("slow")
 class TransformedExamplesTest {
   private static final boolean ALL = "all".equals(System.getProperty("transform"));
   private static final int SOME = 60;

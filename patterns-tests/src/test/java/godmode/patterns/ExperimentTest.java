@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("once")
+@Tag("slow")
 class ExperimentTest {
   private static final String KILLED = "kill -TERM $PPID";
 

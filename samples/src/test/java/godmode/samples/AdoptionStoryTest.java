@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A team with 100 old findings switches the check on, and lives with it through a pull request. */
 @Tag("once")
+@Tag("slow")
 class AdoptionStoryTest {
   private static final int DATABASES = 100;
 

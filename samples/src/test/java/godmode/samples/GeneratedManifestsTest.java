@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What we recommend is what we accept, and what we leave out is what we find. */
+@Tag("slow")
 class GeneratedManifestsTest {
   private static final Optional<String> SHOP = Optional.of("shop");
   private static final List<Pattern> MANIFESTS = PatternRegistry.in(Flavour.DEPLOYMENT);
@@ -85,7 +86,6 @@ class GeneratedManifestsTest {
 
   @Tag("once")
   @Test
-  @Tag("slow")
   void without_any_of_its_mechanisms_a_manifest_has_findings() throws IOException {
     List<String> unnoticed = new ArrayList<>();
     for (Pattern pattern : DEPLOYED) {

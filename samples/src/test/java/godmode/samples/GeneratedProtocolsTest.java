@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** Protocols that are generated withstand what the laboratory does to its own. */
 @Tag("once")
+@Tag("slow")
 class GeneratedProtocolsTest {
   private static final long MILLI = 1_000_000;
   private static final long HORIZON = 4_000 * MILLI;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the hazards.
  */
 @Tag("once")
+@Tag("slow")
 class HazardSpellingsTest {
   private static final String INDENT = "\n      ";
 

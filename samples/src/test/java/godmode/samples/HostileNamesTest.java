@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.SortedMap;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 
 /** A repository whose folders, services and databases are named to break whatever prints them. */
+@Tag("slow")
 class HostileNamesTest {
   private static final List<String> FOLDERS =
       List.of(

@@ -23,6 +23,7 @@ import org.openqa.selenium.print.PrintOptions;
 /** The page as people use it: in a browser, with a mouse, with keys only, on paper. */
 @Tag("tools")
 @Tag("once")
+@Tag("slow")
 class HtmlPageTest {
   @TempDir static Path folder;
   private static Browser browser;
@@ -287,7 +288,6 @@ class HtmlPageTest {
   }
 
   @Test
-  @Tag("slow")
   void both_themes_pass_the_accessibility_checks() {
     media("prefers-color-scheme", "light");
     String light = at("body").getCssValue("background-color");

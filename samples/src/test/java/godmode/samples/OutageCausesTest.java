@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * repair OLD => NEW}, and then its files, each after a line {@code file PATH}.
  */
 @Tag("once")
+@Tag("slow")
 class OutageCausesTest {
   private static final Path CAUSES = Path.of("src", "test", "resources", "causes");
 

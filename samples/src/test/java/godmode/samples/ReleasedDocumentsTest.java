@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * when its documents are rewritten. The folders in {@code released} hold what these commits wrote
  * for the configuration store; its record, answers and log are the same in all of them.
  */
+@Tag("slow")
 class ReleasedDocumentsTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
   private static final String DOCUMENTS = "docs/distributed";

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * form of a producer and a consumer for RabbitMQ, and one edit makes each unsafe form. Its folder
  * {@code errors} has the ways in which a route handles an error.
  */
+@Tag("slow")
 class SameHandlerTest {
   private static final Path SOURCES = Path.of("src", "test", "resources", "same-handler");
   private static final Engine ENGINE = Engine.bundled();

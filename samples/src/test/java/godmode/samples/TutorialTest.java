@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * must print what it shows. Every other block is a file, which the sentence before it names.
  */
 @Tag("once")
+@Tag("slow")
 class TutorialTest {
   private static final Path TUTORIAL = Path.of("../docs/tutorial.md");
 

@@ -33,10 +33,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plants secrets in every input format, and looks for them in every output. */
+@Tag("slow")
 class PlantedSecretsTest {
   /** Ways to write a password. Each occurrence gets a number of its own in place of #. */
   private static final List<String> SECRETS = List.of("planted#x", "pLa-nted#+planted/x");

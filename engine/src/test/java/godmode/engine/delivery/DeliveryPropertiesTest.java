@@ -15,10 +15,12 @@ import java.util.EnumSet;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Laws that hold for any combination of precautions on a message path. */
+@Tag("slow")
 class DeliveryPropertiesTest {
   private static final long SEED = 49;
   private static final int CASES = 150;

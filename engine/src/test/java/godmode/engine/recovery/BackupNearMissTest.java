@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reviews each way to be backed up, once as it works and once present but without effect. */
+@Tag("slow")
 class BackupNearMissTest {
   private static final ConfigNode FILE = read("backup-cases.yaml");
   private static final List<ConfigNode.Entry> CASES = FILE.at("cases").orElseThrow().entries();

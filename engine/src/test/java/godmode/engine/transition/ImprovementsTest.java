@@ -16,10 +16,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A store never just gets better through its storage, its members or its persistence. */
+@Tag("slow")
 class ImprovementsTest {
   private static final long SEED = 20_261_228;
   private static final int EDITS = 60;

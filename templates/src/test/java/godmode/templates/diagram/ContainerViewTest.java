@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ContainerViewTest {
@@ -42,6 +43,7 @@ class ContainerViewTest {
   }
 
   @Test
+  @Tag("slow")
   void no_system_is_too_large_for_mermaid() {
     for (int services : List.of(300, 600)) {
       List<String> diagrams =

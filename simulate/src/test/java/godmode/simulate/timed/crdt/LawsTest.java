@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every short history of two replicas, for every type: what must hold of any merge. */
+@Tag("slow")
 class LawsTest {
   private static final int STEPS = 4;
 

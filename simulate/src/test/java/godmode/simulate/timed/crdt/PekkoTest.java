@@ -19,6 +19,7 @@ import org.apache.pekko.cluster.ddata.ORMap;
 import org.apache.pekko.cluster.ddata.ORSet;
 import org.apache.pekko.cluster.ddata.PNCounter;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -26,6 +27,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * Ours against the data types of Apache Pekko: every history of five steps on two replicas shows
  * the same values after each step. Pekko has no 2P-Set, MV-Register and RGA.
  */
+@Tag("slow")
 class PekkoTest {
   private static final int STEPS = 5;
   private static final List<String> REPLICAS = List.of("a", "b");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("once")
+@Tag("slow")
 class CrdtExperimentTest {
   private static final CrdtExperiment CRDT = new CrdtExperiment();
   private static final List<String> TYPES = List.copyOf(CrdtWorkloads.all().keySet());

@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RaftExperimentTest {
   private static final long MILLI = ExperimentPlan.MILLI;
   private static final RaftExperiment RAFT = new RaftExperiment();

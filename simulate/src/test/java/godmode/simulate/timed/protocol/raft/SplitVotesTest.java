@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Figures of Ongaro's thesis, chapter 9: how often votes split, and how long elections take. */
+@Tag("slow")
 class SplitVotesTest {
   private static final long MILLI = 1_000_000;
 
