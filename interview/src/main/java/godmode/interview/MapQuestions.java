@@ -112,8 +112,7 @@ public final class MapQuestions {
   }
 
   /** The proposed functions as values of the design record; none if it names the functions. */
-  public static Map<String, String> proposedFunctions(Review review) {
-    Design design = review.shownDesign();
+  public static Map<String, String> proposedFunctions(Design design) {
     Map<String, String> values = new LinkedHashMap<>();
     // Functions are proposed only while no function of the record has an entry point in this
     // deployment.
@@ -145,7 +144,7 @@ public final class MapQuestions {
 
   private static Optional<Question> functions(QuestionContext context) {
     List<QuestionField> fields = new ArrayList<>();
-    proposedFunctions(context.review())
+    proposedFunctions(context.review().shownDesign())
         .forEach(
             (path, entryPoints) -> {
               String name = DesignRecordKey.split(path).get(1);

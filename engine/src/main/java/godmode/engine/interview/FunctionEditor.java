@@ -178,7 +178,7 @@ public final class FunctionEditor {
     Set<String> namesBefore = before.stream().map(UserFunction::name).collect(Collectors.toSet());
     // There are proposed functions only while the design record does not name its own.
     if (!before.isEmpty()
-        && !MapQuestions.proposedFunctions(session.review()).isEmpty()
+        && !MapQuestions.proposedFunctions(session.review().shownDesign()).isEmpty()
         && !functions().stream()
             .map(UserFunction::name)
             .collect(Collectors.toSet())

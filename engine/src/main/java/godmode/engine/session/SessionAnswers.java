@@ -1,7 +1,5 @@
 package godmode.engine.session;
 
-import godmode.core.analysis.function.UserFunction;
-import godmode.core.analysis.function.UserFunctions;
 import godmode.core.assembly.design.DeclaredFunction;
 import godmode.core.assembly.design.DeclaredValues;
 import godmode.core.assembly.design.Design;
@@ -155,12 +153,12 @@ public final class SessionAnswers {
    */
   public void answerCells(Map<String, String> valuesByPath) {
     Design shown = shownDesign();
-    if (!UserFunctions.of(shown).stream().allMatch(UserFunction::isConfirmed)) {
-      answer(valuesByPath, Map.of());
-      return;
-    }
     Map<String, DeclaredValues.Declared> scalars = new LinkedHashMap<>();
     valuesByPath.forEach((path, text) -> scalars.putAll(answer(path, text)));
+    declared = declared.overriddenBy(DeclaredValues.of(scalars));
+    if (answersUndefinedFunction()) {
+      scalars.putAll(answerProposedFunctions(shown));
+    }
     DeclaredValues edits = DeclaredValues.of(scalars);
     declared = declared.overriddenBy(edits);
     // The values of a review lack the answers that have expired.
@@ -254,8 +252,18 @@ public final class SessionAnswers {
 
   /** Records the proposed functions unless the record names some; says whether it did. */
   public boolean confirmFunctions() {
+    Map<String, DeclaredValues.Declared> scalars = answerProposedFunctions(shownDesign());
+    if (scalars.isEmpty()) {
+      return false;
+    }
+    declared = declared.overriddenBy(DeclaredValues.of(scalars));
+    reviewAgain();
+    return true;
+  }
+
+  private Map<String, DeclaredValues.Declared> answerProposedFunctions(Design shown) {
     Map<String, DeclaredValues.Declared> scalars = new LinkedHashMap<>();
-    MapQuestions.proposedFunctions(review)
+    MapQuestions.proposedFunctions(shown)
         .forEach(
             (path, covers) -> {
               // A proposal neither replaces a declared list nor writes one that the schema rejects.
@@ -263,12 +271,7 @@ public final class SessionAnswers {
                 scalars.putAll(answer(path, covers));
               }
             });
-    if (scalars.isEmpty()) {
-      return false;
-    }
-    declared = declared.overriddenBy(DeclaredValues.of(scalars));
-    reviewAgain();
-    return true;
+    return scalars;
   }
 
   /**
