@@ -101,7 +101,7 @@ final class SourceFolders {
     ExportedWords exported =
         exportedWords.computeIfAbsent(file.path(), path -> ExportedWords.of(file));
     // A file is open if it has an "import *" or "export *", whose names are not in its text.
-    return exported.isOpen() || exported.words().contains(name);
+    return exported.isOpen() || exported.has(name);
   }
 
   /** A path relative to a folder. One that leaves the repository starts with {@code ..}. */

@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +35,7 @@ final class UnusedMethods {
 
   private final Collection<SourceFile> files;
   private final Map<String, List<SourceFile>> filesByWord = new HashMap<>();
+  private List<Map.Entry<SourceFile, ExportedWords>> wordsOfFiles = List.of();
   private final Map<String, List<TypeTree>> typesByName = new HashMap<>();
   private final Map<String, List<Method>> methodsByPath = new HashMap<>();
 
@@ -52,7 +52,7 @@ final class UnusedMethods {
 
   /** Whether a file has a method of this name, and the application never calls it. */
   boolean contains(String path, String name) {
-    List<SourceFile> filesWithName = filesWith(name);
+    List<SourceFile> filesWithName = fewFilesWith(name);
     return filesWithName.size() <= MAX_FILES_WITH_NAME
         && filesWithName.stream()
             .filter(it -> it.path().equals(path))
@@ -78,7 +78,7 @@ final class UnusedMethods {
 
   /** The methods in which a name occurs; empty if it also occurs in code that may run anyway. */
   private Optional<Set<String>> callersOf(String name) {
-    List<SourceFile> filesWithName = filesWith(name);
+    List<SourceFile> filesWithName = fewFilesWith(name);
     if (filesWithName.size() > MAX_FILES_WITH_NAME) {
       return Optional.empty();
     }
@@ -150,7 +150,7 @@ final class UnusedMethods {
   }
 
   private List<TypeTree> typesNamed(String name) {
-    return filesWith(name).stream()
+    return filesWith(name, files.size()).stream()
         .filter(it -> mayDeclare(it.text().orElse(""), name))
         .flatMap(UnusedMethods::typesOf)
         .filter(it -> it.name().equals(name))
@@ -184,17 +184,24 @@ final class UnusedMethods {
     return line.length() - line.stripLeading().length();
   }
 
-  private List<SourceFile> filesWith(String word) {
-    if (filesByWord.isEmpty()) {
-      Iterator<ExportedWords> scanned =
-          ParallelExecutor.onAllCores().mapMany(List.copyOf(files), ExportedWords::of).iterator();
-      for (SourceFile file : files) {
-        for (String written : scanned.next().words()) {
-          filesByWord.computeIfAbsent(written, key -> new ArrayList<>(1)).add(file);
-        }
+  /** The files with a word, or one more than the most that are looked at. */
+  private List<SourceFile> fewFilesWith(String word) {
+    return filesByWord.computeIfAbsent(word, unused -> filesWith(word, MAX_FILES_WITH_NAME + 1));
+  }
+
+  private List<SourceFile> filesWith(String word, int limit) {
+    if (wordsOfFiles.isEmpty()) {
+      wordsOfFiles =
+          ParallelExecutor.onAllCores()
+              .mapMany(List.copyOf(files), it -> Map.entry(it, ExportedWords.of(it)));
+    }
+    List<SourceFile> found = new ArrayList<>();
+    for (int i = 0; i < wordsOfFiles.size() && found.size() < limit; i++) {
+      if (wordsOfFiles.get(i).getValue().has(word)) {
+        found.add(wordsOfFiles.get(i).getKey());
       }
     }
-    return filesByWord.getOrDefault(word, List.of());
+    return found;
   }
 
   private static List<String> linesOf(SourceFile file) {
