@@ -81,7 +81,7 @@ record Repository(String kind, String name, Path folder) {
     Path copy = copy(scratch);
     Files.writeString(copy.resolve("theme.css"), "body { margin: 0 }\n");
     Cost.ofScript(
-        "cd \"$0\"; git init -q; git add -A"
+        "cd \"$0\"; git init -q; git add -Af"
             + "; git -c user.name=bench -c user.email=bench@example.com -c gc.auto=0 commit -qm base"
             + "; git repack -adq",
         copy);
