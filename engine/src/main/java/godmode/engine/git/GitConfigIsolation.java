@@ -2,9 +2,11 @@ package godmode.engine.git;
 
 import java.io.File;
 import org.eclipse.jgit.lib.Config;
+import org.eclipse.jgit.lib.ConfigConstants;
 import org.eclipse.jgit.storage.file.FileBasedConfig;
 import org.eclipse.jgit.util.FS;
 import org.eclipse.jgit.util.SystemReader;
+import org.jspecify.annotations.Nullable;
 
 /** Isolates Git from configuration outside the repository, which is neither read nor written. */
 public final class GitConfigIsolation extends SystemReader.Delegate {
@@ -38,6 +40,18 @@ public final class GitConfigIsolation extends SystemReader.Delegate {
   private static final class EmptyConfig extends FileBasedConfig {
     EmptyConfig(Config parent, FS fs) {
       super(parent, new File("none"), fs);
+    }
+
+    /**
+     * Without this setting, JGit spends three seconds in each process on measuring the resolution,
+     * by writing files into the repository. The coarsest value only makes it read a file again.
+     */
+    @Override
+    public @Nullable String getString(String section, @Nullable String subsection, String name) {
+      return section.equals(ConfigConstants.CONFIG_FILESYSTEM_SECTION)
+              && name.equals(ConfigConstants.CONFIG_KEY_TIMESTAMP_RESOLUTION)
+          ? "2 seconds"
+          : super.getString(section, subsection, name);
     }
 
     @Override
