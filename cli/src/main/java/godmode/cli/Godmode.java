@@ -56,7 +56,7 @@ public final class Godmode implements Callable<Integer> {
   public static void main(String[] args) {
     // Otherwise picocli opens every jar to look for Groovy.
     System.setProperty("picocli.disable.closures", "true");
-    // The rules load while the options are parsed.
+    // The catalog loads while the options are parsed.
     if (isReview(args)) {
       Engine.preload();
     }

@@ -11,7 +11,6 @@ import godmode.engine.names.RuleNameResolver;
 import godmode.simulate.check.witness.ScenarioCounterexampleFinder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** The catalog, the rules and the models on the class path. They load while files are read. */
 record BundledKnowledge(
@@ -31,24 +30,22 @@ record BundledKnowledge(
     }
   }
 
-  private static @Nullable BundledKnowledge shared;
+  /** Starts on what a review needs first, and what is the same for every engine. */
+  static void preload() {
+    CompletableFuture<?> unused = // the review loads the same, and reports any failure itself
+        CompletableFuture.runAsync(
+            () -> {
+              Catalog.load();
+              DetectorRunner.onClassPath();
+            },
+            BundledKnowledge::inBackground);
+  }
 
-  /** Returns at once. The first call starts to load, in the order in which a review needs it. */
-  static synchronized BundledKnowledge load() {
-    if (shared == null) {
-      CompletableFuture<TechnologyLookup> catalog =
-          CompletableFuture.supplyAsync(Catalog::load, BundledKnowledge::inBackground);
-      shared =
-          new BundledKnowledge(
-              catalog,
-              catalog.thenApplyAsync(
-                  unused -> {
-                    DetectorRunner.onClassPath(); // only initializes their classes
-                    return Judges.onClassPath();
-                  },
-                  BundledKnowledge::inBackground));
-    }
-    return shared;
+  /** Returns at once. The rules are those of the caller's context class loader. */
+  static BundledKnowledge load() {
+    return new BundledKnowledge(
+        CompletableFuture.supplyAsync(Catalog::load, BundledKnowledge::inBackground),
+        CompletableFuture.supplyAsync(Judges::onClassPath, BundledKnowledge::inBackground));
   }
 
   /** Unlike the common pool, a new thread finds the services of its caller's class loader. */

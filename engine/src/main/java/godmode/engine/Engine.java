@@ -60,9 +60,9 @@ public final class Engine {
     return new Engine(knowledge.remembering(), progress);
   }
 
-  /** Starts to load the catalog, the detectors and the rules, and returns at once. */
+  /** Starts to load the catalog and the detectors, and returns at once. */
   public static void preload() {
-    BundledKnowledge.load();
+    BundledKnowledge.preload();
   }
 
   /** Creates an engine with the catalog, the rules and the models on the class path. */
