@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * fire. Each file below {@code reach} is a small repository: {@code file PATH} begins one of its
  * files, and {@code finds PATH: TEXT} is a line that the finding has to point at.
  */
+@Tag("slow")
 class RulesReachFilesTest {
   private static final Path REACH = Path.of("src", "test", "resources", "reach");
 

@@ -28,7 +28,36 @@ import java.util.stream.Stream;
  * @param stores the ids of the stores that hold their data
  */
 record Contender(
-    Design design, Optional<Deployment> deployment, Set<String> applications, Set<String> stores) {
+    Design design,
+    Optional<Deployment> deployment,
+    Set<String> applications,
+    Set<String> stores,
+    Names names) {
+  /**
+   * What the names of the deployment and its files say. It is computed once, because each contender
+   * is compared with every other.
+   *
+   * @param chosenFiles its files without {@code compose.override.yaml}, which Compose reads unasked
+   */
+  private record Names(
+      boolean isBeforeProduction,
+      boolean isLikeProduction,
+      boolean isTemplate,
+      List<String> chosenFiles) {
+    static Names of(Environment environment, Optional<Deployment> deployment) {
+      List<String> files = deployment.map(Deployment::files).orElse(List.of());
+      return new Names(
+          isForDevelopment(environment) || environment.isBeforeProduction(),
+          environment.isNamedLikeProduction()
+              || deployment
+                  .flatMap(Deployment::origin)
+                  .filter(it -> it.stage().isNamedLikeProduction())
+                  .isPresent(),
+          files.stream().allMatch(TEMPLATE.asMatchPredicate()),
+          files.stream().filter(it -> !it.matches(".*compose\\.override\\.ya?ml")).toList());
+    }
+  }
+
   /** Matches a file that is meant to be copied, such as {@code compose.example.yaml}. */
   private static final Pattern TEMPLATE =
       Pattern.compile("(?i).*[._-](templ(ate)?|tmpl|tpl|example|sample)\\.ya?ml");
@@ -38,9 +67,10 @@ record Contender(
   }
 
   private static Contender of(Design design, Topology topology) {
+    Optional<Deployment> deployment = topology.deployment(design.environment());
     return new Contender(
         design,
-        topology.deployment(design.environment()),
+        deployment,
         design.services().stream()
             .filter(Contender::isOwnApplication)
             .map(Service::id)
@@ -52,7 +82,8 @@ record Contender(
                         && !design.isUnattachedBucket(it)
                         && design.internalStoreReason(it).isEmpty())
             .map(Cluster::id)
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        Names.of(design.environment(), deployment));
   }
 
   /** A known product that is only pulled, such as an ingress controller, is none. */
@@ -86,13 +117,17 @@ record Contender(
     return deployment.filter(Deployment::canBeStarted).isPresent();
   }
 
-  /** The cluster mode of a chart is an option that godmode turns on, and no deployment. */
   boolean isForDevelopment() {
-    return environment().isForDevelopment() || Environment.CLUSTER_MODE.selects(environment());
+    return isForDevelopment(environment());
+  }
+
+  /** The cluster mode of a chart is an option that godmode turns on, and no deployment. */
+  private static boolean isForDevelopment(Environment environment) {
+    return environment.isForDevelopment() || Environment.CLUSTER_MODE.selects(environment);
   }
 
   boolean isBeforeProduction() {
-    return isForDevelopment() || environment().isBeforeProduction();
+    return names.isBeforeProduction();
   }
 
   /** The same files may still be what production runs. */
@@ -116,8 +151,7 @@ record Contender(
   }
 
   boolean isNamedLikeProduction() {
-    return environment().isNamedLikeProduction()
-        || origin().filter(it -> it.stage().isNamedLikeProduction()).isPresent();
+    return names.isLikeProduction();
   }
 
   /** The profiles of {@code compose.production.yaml} are production, whatever their names. */
@@ -184,11 +218,13 @@ record Contender(
     if (has(Ground.WRITTEN) || has(Ground.ANSWERED) || !base.canBeStarted()) {
       return false;
     }
-    if (isTemplate() && !base.isTemplate() && base.applications.size() >= applications.size()) {
+    if (names.isTemplate()
+        && !base.names.isTemplate()
+        && base.applications.size() >= applications.size()) {
       return true;
     }
-    List<String> ownFiles = chosenFiles();
-    List<String> baseFiles = base.chosenFiles();
+    List<String> ownFiles = names.chosenFiles();
+    List<String> baseFiles = base.names.chosenFiles();
     return !isNamedLikeProduction()
         && ownFiles.containsAll(baseFiles)
         && 2 * base.applications.size() >= applications.size()
@@ -197,17 +233,8 @@ record Contender(
         && isCompose();
   }
 
-  private boolean isTemplate() {
-    return files().stream().allMatch(TEMPLATE.asMatchPredicate());
-  }
-
   private boolean isExtension() {
     return deployment.filter(it -> it.extent() == Deployment.Extent.EXTENSION).isPresent();
-  }
-
-  /** Compose reads {@code compose.override.yaml} without being told to. */
-  private List<String> chosenFiles() {
-    return files().stream().filter(it -> !it.matches(".*compose\\.override\\.ya?ml")).toList();
   }
 
   /** Whether it leaves out more of another deployment than it runs, or all stores. */
